@@ -1,11 +1,12 @@
 //! `cargo book serve`, `import` and `solution`.
 
+use std::io::{self, IsTerminal as _};
 use std::path::Path;
 use std::process::{Command, ExitCode};
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use book::command::{self, project, unexpected};
-use book::{book_toml, mdbook, offers, serve};
+use book::{book_toml, import, mdbook, offers, serve};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt as _};
 use pages::steps::runs;
@@ -93,9 +94,12 @@ fn import(mut arguments: Parser) -> Result<()> {
     }
     let folder =
         folder.ok_or_else(|| anyhow!("which folder? As in `cargo book import ../my-notes`"))?;
-    book::import::run(&project()?, folder.as_ref(), lists_all)?
-        .iter()
-        .for_each(|line| println!("{line}"));
+    let report = if io::stdin().is_terminal() && io::stdout().is_terminal() {
+        import::run_asking(&project()?, folder.as_ref(), lists_all, &mut import::in_terminal)?
+    } else {
+        import::run(&project()?, folder.as_ref(), lists_all)?
+    };
+    report.iter().for_each(|line| println!("{line}"));
     Ok(())
 }
 

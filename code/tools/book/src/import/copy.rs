@@ -6,11 +6,14 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use front::project::Project;
+use pages::index::public::held_back::make_private_folder;
 use pages::index::public::says_it_is_private;
+use pages::paths::PRIVATE_ATTACHMENTS;
 use tempfile::NamedTempFile;
 
 use super::record::{self, Hashes, hash};
-use super::{files_below, key, selection, summary, tree};
+use super::selection::{self, Selection};
+use super::{files_below, key, summary, tree};
 
 struct Import<'a> {
     from: &'a Path,
@@ -29,10 +32,17 @@ pub(super) fn run(
     held_back: &BTreeSet<String>,
     report: &mut Vec<String>,
 ) -> Result<()> {
-    let (mut files, to) =
-        (selection::files(project, from, name, held_back, report)?, project.src().join(name));
+    let Selection { mut files, for_preview } =
+        selection::files(project, from, name, held_back, report)?;
+    let to = project.src().join(name);
     if !files.iter().any(|file| is_page(file)) {
         bail!("{} has no page: a page's name ends in .md", from.display());
+    }
+    if !for_preview.is_empty() {
+        make_private_folder(project)?;
+    }
+    for file in &for_preview {
+        replace(&from.join(file), &project.root().join(PRIVATE_ATTACHMENTS).join(name).join(file))?;
     }
     let mut orphans = if to.exists() { files_below(&to, &mut Vec::new())? } else { Vec::new() };
     orphans.retain(|file| !from.join(file).exists());

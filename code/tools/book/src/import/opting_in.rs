@@ -18,14 +18,15 @@ use super::{doubts, files_below, key, named, sites};
 /// page would publish all its others.
 const RECORD: &str = "own/opting-in.txt";
 
-/// Returns the pages of the folder `from` that must not be listed as part of `src/name`, by their paths below that folder.
+/// Returns those `pages` of the folder `from` that must not be listed as part of `src/name`, by their paths below that folder.
 pub(super) fn held_back(
     project: &Project,
     from: &Path,
     name: &str,
+    pages: Vec<(String, FrontMatter)>,
     report: &mut Vec<String>,
 ) -> Result<BTreeSet<String>> {
-    let (pages, settings) = (public_pages(from)?, Settings::of(from));
+    let settings = Settings::of(from);
     let selects = settings.select()
         || pages.iter().any(|it| it.1.opts_in())
         || recorded(project).contains(name);
@@ -49,7 +50,12 @@ pub(super) fn held_back(
     let selecting = "give it `publish: true`, or `public:: true` in Logseq, and import again";
     let mut held_back = hold_back(unselected, is_listed, (why, selecting), report);
     let why = "they look like drafts, private notes or conflict copies";
-    held_back.extend(hold_back(doubtful, is_listed, (why, "list it in SUMMARY.md"), report));
+    held_back.extend(hold_back(
+        doubtful,
+        is_listed,
+        (why, "list it in SUMMARY.md, and import again"),
+        report,
+    ));
     Ok(held_back)
 }
 
@@ -77,13 +83,17 @@ fn hold_back(
     held_back
 }
 
-/// Returns the pages that have no mark of privacy, each with its front matter.
-fn public_pages(folder: &Path) -> Result<Vec<(String, FrontMatter)>> {
-    let (mut names, mut pages) = (Names::new(folder), Vec::new());
+/// Returns the pages that have no mark of privacy, each with its front matter. To the rules for `names`, the folder's path is `start`.
+pub(super) fn public_pages(
+    folder: &Path,
+    names: &mut Names,
+    start: &str,
+) -> Result<Vec<(String, FrontMatter)>> {
+    let mut pages = Vec::new();
     let files = files_below(folder, &mut Vec::new())?.into_iter().map(|file| key(&file));
     for page in files.filter(|file| file.ends_with(".md")) {
         if let Some(text) = text_in(&folder.join(&page))
-            && reason_for_page(&mut names, &page, &text)?.is_none()
+            && reason_for_page(names, &format!("{start}{page}"), &text)?.is_none()
         {
             pages.push((page, FrontMatter::of(&text)));
         }

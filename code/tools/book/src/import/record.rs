@@ -6,8 +6,15 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
+use pages::index::public::held_back::{HeldBack, write_private};
 use pages::paths::IMPORTS as FILE;
 use sha2::{Digest as _, Sha256};
+
+/// The part of the record that is not committed: that of private files, and of those that are yet to be judged.
+const PRIVATE: &str = "own/private/imports.json";
+
+/// The hashes of each imported folder, by the path that leads there from the notebook.
+type Record = BTreeMap<String, Hashes>;
 
 /// Hashes, by the paths of their files below the imported folder.
 pub(super) type Hashes = BTreeMap<String, String>;
@@ -22,17 +29,60 @@ pub(super) fn update(
     folder: &Path,
     work: impl FnOnce(&mut Hashes) -> Result<()>,
 ) -> Result<()> {
-    let path = project.root().join(FILE);
-    let mut all = BTreeMap::<String, Hashes>::new();
-    if path.exists() {
-        all = serde_json::from_slice(&fs::read(&path).context(FILE)?)
-            .with_context(|| format!("{FILE} is damaged: restore it or delete it"))?;
-    }
+    let (mut all, public) = read(project)?;
     // Two folders of one name must not replace each other's files, so the key is the whole path.
     let result = work(all.entry(relative(&project.root().canonicalize()?, folder)).or_default());
-    fs::create_dir_all(path.with_file_name("")).context(FILE)?;
-    fs::write(path, serde_json::to_string_pretty(&all)? + "\n").context(FILE)?;
+    write(project, all, |folder, file| public.get(folder).is_some_and(|it| it.contains_key(file)))?;
     result
+}
+
+/// Leaves in the committed record only those files of `src/name` whose copies are not held back.
+pub(super) fn sort(project: &Project, name: &str, held_back: &HeldBack) -> Result<()> {
+    let (all, public) = read(project)?;
+    write(project, all, |folder, file| {
+        let copy = format!("{}/{file}", folder.rsplit('/').next().unwrap_or(folder));
+        let was_public = public.get(folder).is_some_and(|it| it.contains_key(file));
+        let may_be_public =
+            was_public || Path::new(&copy).starts_with(name) && project.src().join(&copy).exists();
+        may_be_public && held_back.entry_for(&copy).is_none()
+    })
+}
+
+/// Returns the whole record, and its committed part. That part wins, because it may have come from another computer.
+fn read(project: &Project) -> Result<(Record, Record)> {
+    let part = |name: &str| {
+        let path = project.root().join(name);
+        if !path.exists() {
+            return Ok(Record::new());
+        }
+        serde_json::from_slice(&fs::read(&path).with_context(|| name.to_owned())?)
+            .with_context(|| format!("{name} is damaged: restore it or delete it"))
+    };
+    let (mut all, public) = (part(PRIVATE)?, part(FILE)?);
+    for (folder, hashes) in &public {
+        all.entry(folder.clone()).or_default().extend(hashes.clone());
+    }
+    Ok((all, public))
+}
+
+fn write(project: &Project, all: Record, is_public: impl Fn(&str, &str) -> bool) -> Result<()> {
+    let [mut public, mut private] = <[Record; 2]>::default();
+    for (folder, hashes) in all {
+        for (file, hash) in hashes {
+            let part = if is_public(&folder, &file) { &mut public } else { &mut private };
+            part.entry(folder.clone()).or_default().insert(file, hash);
+        }
+    }
+    let text = |part: &Record| serde_json::to_string_pretty(part).map(|it| it + "\n");
+    let is_wanted =
+        |part: &Record, name: &str| !part.is_empty() || project.root().join(name).exists();
+    if is_wanted(&private, PRIVATE) {
+        write_private(project, PRIVATE, &text(&private)?)?;
+    }
+    if is_wanted(&public, FILE) {
+        fs::write(project.root().join(FILE), text(&public)?).context(FILE)?;
+    }
+    Ok(())
 }
 
 /// Returns the path that leads from one folder to another.

@@ -11,22 +11,28 @@ use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in}
 
 use super::{files_below, is_markdown, key, named, python};
 
-/// Returns the files to copy from the folder `from` to `src/name`, as paths below that folder.
+/// The files to copy, by their paths below the imported folder.
+pub(super) struct Selection {
+    pub(super) files: Vec<PathBuf>,
+    /// The attachments of the pages that are held back.
+    pub(super) for_preview: Vec<PathBuf>,
+}
+
+/// Returns the files to copy from the folder `from` to `src/name`.
 pub(super) fn files(
     project: &Project,
     from: &Path,
     name: &str,
     held_back: &BTreeSet<String>,
     report: &mut Vec<String>,
-) -> Result<Vec<PathBuf>> {
+) -> Result<Selection> {
     let all = files_below(from, report)?;
     let listed = listed_pages(project).map_err(Error::msg)?;
     let mut names = Names::new(from);
     // Links are resolved in a notebook of their own, exactly as a build will resolve them.
     let folder = tempfile::tempdir().context("cannot make a temporary folder")?;
     let trial = Project::at(folder.path());
-    let mut wanted = Vec::new();
-    let mut shown = Vec::new();
+    let (mut wanted, mut shown, mut hidden) = (Vec::new(), Vec::new(), Vec::new());
     // Neither a link nor an earlier copy brings in a page that is private by its name, because its copy would not be.
     let mut barred = BTreeSet::new();
     for file in &all {
@@ -43,7 +49,11 @@ pub(super) fn files(
                 barred.insert(format!("src/{page}"));
             }
             let is_public = reason.is_none() && !held_back.contains(&key(file));
-            shown.extend((is_public || listed.contains(&page)).then_some(page));
+            if is_public || listed.contains(&page) && reason != Some(Reason::FrontMatter) {
+                shown.push(page);
+            } else if matches!(reason, None | Some(Reason::FrontMatter)) {
+                hidden.push(page);
+            }
         } else if is_markdown(&page) && reason.is_none() {
             report.push(format!(
                 "warning: {} is not listed, because its name does not end in .md",
@@ -66,22 +76,28 @@ pub(super) fn files(
         is_rules || is_used && !barred.contains(&copy)
     };
     let (needed, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_needed);
+    let is_used = |file: &String| used.contains(&format!("src/{name}/{file}"));
+    report.extend(ignored(needed.iter().map(|file| key(file)).filter(is_used), &mut names)?);
+    let of_hidden = attachments(&trial, &hidden)?;
+    let (for_preview, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|file| {
+        !is_markdown(&key(file)) && of_hidden.contains(&format!("src/{name}/{}", key(file)))
+    });
+    report.extend(not_copied(&others, &mut names)?);
+    Ok(Selection { files: needed, for_preview })
+}
+
+/// Returns a warning if git ignores some of the files that public pages use.
+fn ignored(used: impl Iterator<Item = String>, names: &mut Names) -> Result<Option<String>> {
     let mut ignored = Vec::new();
-    for file in needed
-        .iter()
-        .map(|file| key(file))
-        .filter(|file| used.contains(&format!("src/{name}/{file}")))
-    {
+    for file in used {
         ignored.extend((names.reason(&file)? == Some(Reason::Ignored)).then_some(file));
     }
-    if !ignored.is_empty() {
-        report.push(format!(
+    Ok((!ignored.is_empty()).then(|| {
+        format!(
             "warning: git ignores these files, but a public page uses them: {}.",
             named(&ignored)
-        ));
-    }
-    report.extend(not_copied(&others, &mut names)?);
-    Ok(needed)
+        )
+    }))
 }
 
 /// Returns the lines that name the files that stay behind, apart from an editor's own dot-files.

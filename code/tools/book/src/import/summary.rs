@@ -1,6 +1,8 @@
-//! Adds lines to SUMMARY.md, and follows renamed pages. The owner's order, titles and nesting are kept.
+//! Adds lines to SUMMARY.md, follows renamed pages, and takes out private ones. The owner's order, titles and nesting are kept.
 
-use front::course::item_in;
+use std::collections::BTreeSet;
+
+use front::course::{UNTITLED, item_in};
 
 use super::tree::Node;
 
@@ -23,20 +25,8 @@ struct Summary<'a> {
 
 /// Returns the text of SUMMARY.md with all pages of a folder.
 pub(super) fn with(old: &str, root: &Node) -> String {
-    let line_break = if old.contains("\r\n") { "\r\n" } else { "\n" };
-    let mut is_comment = false;
-    let line = |text: &str| {
-        let is_item = !is_comment;
-        is_comment = (is_comment || text.contains("<!--")) && !text.contains("-->");
-        let indentation = text[..text.len() - text.trim_start().len()].to_owned();
-        let end = if text.ends_with('\n') { "" } else { line_break };
-        Line {
-            text: text.to_owned() + end,
-            item: item_in(text).filter(|_| is_item).map(|page| (indentation, page)),
-        }
-    };
-    let mut summary =
-        Summary { old, lines: old.split_inclusive('\n').map(line).collect(), line_break };
+    let mut summary = Summary::of(old);
+    let line_break = summary.line_break;
     let before = summary.lines.len();
     if summary.line_of(root).is_some() {
         summary.complete(root);
@@ -51,6 +41,29 @@ pub(super) fn with(old: &str, root: &Node) -> String {
     }
     let new: String = summary.lines.iter().map(|line| &*line.text).collect();
     if new.trim_end() == old.trim_end() { old.to_owned() } else { new }
+}
+
+/// Returns the text of SUMMARY.md without these pages, and the lines that it has lost. A heading of nothing else goes too.
+pub(super) fn without(old: &str, pages: &BTreeSet<String>) -> (String, String) {
+    let (mut summary, mut removed) = (Summary::of(old), Vec::new());
+    let had_children: Vec<_> =
+        (0..summary.lines.len()).map(|at| summary.has_children(at)).collect();
+    for at in (0..summary.lines.len()).rev() {
+        let line = &summary.lines[at];
+        // A page outside the lists has no mark before its link.
+        let page =
+            line.item.clone().map_or_else(|| item_in(&format!("- {}", line.text)), |it| Some(it.1));
+        let is_private = page.clone().flatten().is_some_and(|page| pages.contains(&page));
+        let has_children = summary.has_children(at);
+        if is_private && has_children {
+            let start = &line.text[..line.text.find('[').unwrap_or_default()];
+            let untitled = format!("{start}[{UNTITLED}](){}", summary.line_break);
+            removed.push(std::mem::replace(&mut summary.lines[at].text, untitled));
+        } else if is_private || page == Some(None) && had_children[at] && !has_children {
+            removed.push(summary.lines.remove(at).text);
+        }
+    }
+    (summary.lines.iter().map(|line| &*line.text).collect(), removed.into_iter().rev().collect())
 }
 
 /// Returns the text of SUMMARY.md with a page's new path, also in comments. A title that was the file's name follows it.
@@ -85,7 +98,28 @@ pub(super) fn with_other_titles<'a>(text: &str, node: &'a Node) -> Vec<&'a str> 
     node.page.as_deref().filter(differs).into_iter().chain(nested).collect()
 }
 
-impl Summary<'_> {
+impl<'a> Summary<'a> {
+    fn of(old: &'a str) -> Self {
+        let line_break = if old.contains("\r\n") { "\r\n" } else { "\n" };
+        let mut is_comment = false;
+        let line = |text: &str| {
+            let is_item = !is_comment;
+            is_comment = (is_comment || text.contains("<!--")) && !text.contains("-->");
+            let indentation = text[..text.len() - text.trim_start().len()].to_owned();
+            let end = if text.ends_with('\n') { "" } else { line_break };
+            Line {
+                text: text.to_owned() + end,
+                item: item_in(text).filter(|_| is_item).map(|page| (indentation, page)),
+            }
+        };
+        Self { old, lines: old.split_inclusive('\n').map(line).collect(), line_break }
+    }
+
+    fn has_children(&self, at: usize) -> bool {
+        let next = || (at + 1..self.lines.len()).find_map(|next| self.depth(next));
+        self.depth(at).is_some_and(|depth| next() > Some(depth))
+    }
+
     /// Returns the line of a node: that of its page, or else the item without a page that holds its children. If the
     /// owner has removed that item, it is the line of its first child.
     fn line_of(&self, node: &Node) -> Option<usize> {

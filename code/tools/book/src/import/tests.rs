@@ -1,3 +1,5 @@
+mod commits;
+
 use notes::fixture::Fixture;
 use notes::stock::shuffled;
 
@@ -40,10 +42,15 @@ fn pages_are_listed_by_number_or_as_their_index_links_them() {
         - [raft (2014)](<n/Papers/raft (2014).md>)\n    - [The ABD register](n/Papers/abd.md)\n  \
         - [Clocks \\[1\\]](n/week-2.md)\n  - [Week 10](<n/Week 10.md>)\n\n# Study";
     let summary = SUMMARY.replace("# Study", lines);
-    assert_eq!(
-        import(&fixture, "src/n"),
-        ("src/SUMMARY.md lists 6 more pages of src/n.".into(), summary.clone())
-    );
+    let report = [
+        "Git ignores what stays private in src/n, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\".",
+        "New files, which your next commit gets and the site may get:\n  src/n/img: a.png",
+        "New public pages:\n  src/n: Week 10.md, week-2.md",
+        "  src/n/Papers: README.md, Zab.md, abd.md, raft (2014).md",
+        overview::CAUTION,
+    ];
+    let report = format!("src/SUMMARY.md lists 6 more pages of src/n.\n{}", report.join("\n"));
+    assert_eq!(import(&fixture, "src/n"), (report, summary.clone()));
     assert_eq!(import(&fixture, "src/n/"), ("src/n has no new page.".into(), summary));
 }
 
@@ -60,12 +67,10 @@ fn a_second_import_keeps_what_the_owner_has_arranged() {
 }
 
 #[test]
+#[ignore = "needs git"]
 fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
-    let fixture = notebook(&[
-        ("vault/a.md", "![](.assets/p.png)"),
-        ("vault/.assets/p.png", ""),
-        ("vault/.git/HEAD", ""),
-    ]);
+    let fixture = notebook(&[("vault/a.md", "![](.assets/p.png)"), ("vault/.assets/p.png", "")]);
+    commits::git(&fixture, "init --quiet vault");
     import(&fixture, "vault");
     write(&fixture, "src/vault/a.md", "edited here");
     write(&fixture, "vault/a.md", "two");

@@ -9,7 +9,7 @@ use front::course::markdown::{Heading, decoded, headings, plain};
 use front::project::Project;
 use notes::dialects::{FrontMatter, property, visible, without_comments};
 use notes::document::Document;
-use pages::index::public::{Names, Reason, reason_for_page};
+use pages::index::public::{Reason, reason_for_page};
 
 /// The tables of contents of other tools. They give an order, and are no pages.
 const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
@@ -36,7 +36,7 @@ pub(super) fn read(
     report: &mut Vec<String>,
 ) -> Result<Option<Node>> {
     let src = &project.src();
-    let mut names = Names::new(project.root());
+    let mut names = super::names_anew(project, folder)?;
     let mut pages = Vec::new();
     for file in super::files_below(&src.join(folder), report)? {
         let name = super::key(&file);
@@ -155,7 +155,7 @@ fn leaf(name: &str, page: Option<(String, &str)>) -> Node {
         let heading = headings.first().filter(is_title).map(|it| plain(&it.text));
         property(text, "title").into_iter().next().or(heading)
     });
-    let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| name.into());
+    let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| shown(name));
     Node { name: name.into(), title, page: page.map(|it| it.0), children: Vec::new() }
 }
 
@@ -178,10 +178,12 @@ fn arrange(nodes: &mut [Node], contents: &str) {
     });
     let mut counts = BTreeMap::<String, usize>::new();
     nodes.iter().for_each(|node| *counts.entry(node.title.clone()).or_default() += 1);
-    nodes
-        .iter_mut()
-        .filter(|it| counts[&it.title] > 1)
-        .for_each(|it| it.title.clone_from(&it.name));
+    nodes.iter_mut().filter(|it| counts[&it.title] > 1).for_each(|it| it.title = shown(&it.name));
+}
+
+/// Returns a file's name as a title. Logseq keeps the page `Raft/Elections` in `Raft___Elections.md`.
+fn shown(name: &str) -> String {
+    name.replace("___", "/")
 }
 
 /// Returns a name in lower case, with its numbers padded to one width.

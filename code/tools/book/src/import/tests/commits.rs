@@ -1,0 +1,196 @@
+//! What a commit gets after an import. Git itself is asked, and every private thing has the word SECRET.
+
+use std::process::Command;
+
+use super::*;
+
+const PRIVATE: &str = "---\npublish: false\n---\n";
+
+/// Runs a command line of git in the notebook, and returns what it has printed.
+pub(super) fn git(fixture: &Fixture, line: &str) -> String {
+    let mut git = Command::new("git");
+    git.args(front::script::split(line).unwrap())
+        .env_remove("GIT_DIR")
+        .env_remove("GIT_INDEX_FILE");
+    let output = git.current_dir(fixture.project().root()).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// Returns a repository whose folder `v` is outside it.
+fn repository(files: &[(&str, &str)]) -> Fixture {
+    let fixture = notebook(files);
+    git(&fixture, "init --quiet");
+    write(&fixture, ".gitignore", "/v/\n");
+    fixture
+}
+
+/// Returns the names and the texts of all that `git add --all` stages.
+fn staged(fixture: &Fixture) -> String {
+    git(fixture, "add --all");
+    git(fixture, "-c core.quotePath=false diff --cached --text")
+}
+
+fn vault(at: &str) -> Vec<(String, String)> {
+    let files = [
+        ("Open.md", "![[shared.png]] {{#include part.md}}"),
+        ("part.md", "Included"),
+        ("shared.png", "picture"),
+        ("Marks SECRET [1].pdf", "SECRET"),
+        ("Marks SECRET [1].md", &format!("{PRIVATE}SECRET ![[shared.png]] ![[SECRET é.png]]")),
+        ("img/SECRET é.png", "SECRET"),
+        ("Private/SECRET.md", "![](scan.svg)"),
+        ("Private/scan.svg", "SECRET"),
+        ("Private/letter.txt", "SECRET"),
+        ("SUMMARY.md", "- [SECRET](Private/SECRET.md)\n"),
+        (".gitignore", "SECRET.log\n"),
+        (".obsidian/workspace.json", "SECRET"),
+        ("venv/pyvenv.cfg", "SECRET"),
+        ("venv/lib/README.md", "SECRET"),
+    ];
+    files.iter().map(|(name, text)| (format!("{at}/{name}"), (*text).to_owned())).collect()
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_commit_has_neither_the_text_nor_the_name_of_what_is_held_back() {
+    for (at, own_rules) in [("v", false), ("src/v", false), ("src/v", true)] {
+        let fixture = repository(&[]);
+        vault(at).iter().for_each(|(name, text)| write(&fixture, name, text));
+        if own_rules {
+            write(&fixture, "src/.gitignore", "*.aux\n");
+        }
+        for _ in 0..2 {
+            let (report, commit) = (import(&fixture, at).0, staged(&fixture));
+            assert!(
+                !commit.contains("SECRET") && !commit.contains("Private"),
+                "{report}\n{commit}"
+            );
+            assert!(["+picture", "+Included"].iter().all(|it| commit.contains(it)), "{commit}");
+            assert_eq!(
+                (commit.contains("*.aux"), report.contains("warning")),
+                (own_rules, false),
+                "{report}"
+            );
+        }
+        let pages = HeldBack::read(fixture.project().root()).unwrap().pages;
+        assert!(pages.contains("v/Private/SECRET.md") && pages.contains("v/Marks SECRET [1].md"));
+        let place = if at == "v" { "own/private/attachments" } else { "src" };
+        assert_eq!(read(&fixture, &format!("{place}/v/Private/scan.svg")), "SECRET");
+    }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_page_that_is_released_reaches_the_commit_with_its_picture() {
+    for at in ["v", "src/v"] {
+        let fixture = repository(&[]);
+        write(&fixture, &format!("{at}/Open.md"), "");
+        write(&fixture, &format!("{at}/Drafts/Zab.md"), "Epochs ![](zab.png)");
+        write(&fixture, &format!("{at}/Drafts/zab.png"), "picture");
+        for _ in 0..2 {
+            assert!(!import(&fixture, at).1.contains("Zab"));
+        }
+        write(
+            &fixture,
+            "src/SUMMARY.md",
+            read(&fixture, "src/SUMMARY.md") + "[Zab](v/Drafts/Zab.md)\n",
+        );
+        import(&fixture, at);
+        let commit = staged(&fixture);
+        assert!(commit.contains("+Epochs") && commit.contains("+picture"), "{commit}");
+    }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
+    let fixture = repository(&[
+        ("v/Open.md", ""),
+        ("v/job/It's [aSECRET].md", "![](a.png)"),
+        ("v/job/a.png", "SECRET"),
+    ]);
+    import(&fixture, "v");
+    assert!(staged(&fixture).contains("SECRET"));
+    write(&fixture, "v/job/It's [aSECRET].md", format!("{PRIVATE}![](a.png)"));
+    let (report, summary) = import(&fixture, "v");
+    assert!(
+        !summary.contains("job") && read(&fixture, "own/private/unlisted.txt").contains("SECRET")
+    );
+    git(&fixture, report.lines().find_map(|it| it.strip_prefix("    git ")).expect(&report));
+    let commit = staged(&fixture);
+    assert!(!commit.contains("SECRET"), "{commit}");
+    assert!(
+        read(&fixture, "src/v/job/a.png") == "SECRET"
+            && !import(&fixture, "v").0.contains("warning")
+    );
+}
+
+#[test]
+#[ignore = "needs git"]
+fn what_a_commit_gets_all_the_same_is_named() {
+    let fixture = repository(&[
+        ("v/Open.md", "%%a remark%% [[visa|this]]"),
+        ("v/Private/Visa.md", ""),
+        ("v/Marks.md", PRIVATE),
+        ("v/.gitignore", "!Marks.md\n"),
+    ]);
+    let report = import(&fixture, "v").0;
+    for said in [
+        "a commit has them: src/v/Open.md.",
+        "src/v/Open.md names v/Private/Visa.md",
+        "asks for them: src/v/Marks.md.",
+    ] {
+        assert!(report.contains(said), "{said}: {report}");
+    }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn nothing_is_copied_if_git_cannot_read_the_repository() {
+    let fixture = repository(&[("v/Marks.md", PRIVATE)]);
+    write(&fixture, ".git/config", "[broken");
+    let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
+    assert!(error.to_string().contains(".git/config"), "{error}");
+    assert!(!fixture.project().src().join("v").exists());
+}
+
+#[test]
+fn a_refused_folder_stays_private_until_the_owner_changes_their_mind() {
+    let fixture =
+        notebook(&["v/a.md", "v/Home/b.md", "v/Home/x/c.md", "v/Work/d.md"].map(|it| (it, "")));
+    let (project, from) = (fixture.project(), fixture.project().root().join("v"));
+    let asked = |yes: &str| {
+        let mut asked = Vec::new();
+        let mut ask = |folder: &str, pages: &[&str]| {
+            asked.push(format!("{folder}: {}", pages.join(" ")));
+            Ok(folder == yes)
+        };
+        run_asking(project, &from, false, &mut ask).unwrap();
+        asked
+    };
+    assert_eq!(asked("v/Work"), ["v: a.md", "v/Home: b.md", "v/Work: d.md"]);
+    write(&fixture, "v/Work/e.md", "");
+    assert_eq!(asked(""), [""; 0]);
+    import(&fixture, "v");
+    assert_eq!(Vec::from_iter(listed_in(project, "v").unwrap()), ["v/Work/d.md", "v/Work/e.md"]);
+    write(&fixture, "own/private/declined.txt", "v/*.md\r\n");
+    assert_eq!(asked("v/Home"), ["v/Home: b.md", "v/Home/x: c.md"]);
+    run(project, &from, true).unwrap();
+    assert_eq!(listed_in(project, "v").unwrap().len(), 5);
+}
+
+#[test]
+fn only_a_new_folder_gets_the_new_rule_for_plain_blocks() {
+    let fixture = notebook(&[("src/old/a.md", ""), ("src/new/Raft___Votes.md", "")]);
+    write(&fixture, "src/SUMMARY.md", "- [a](old/a.md)\n");
+    for folder in ["src/old", "src/new", "src/new"] {
+        import(&fixture, folder);
+    }
+    let imported = Imported::read(fixture.project()).unwrap();
+    assert_eq!(
+        ["old/a.md", "new/b.md"].map(|it| imported.says(PLAIN_BLOCKS_ARE_TEXT, it)),
+        [false, true]
+    );
+    assert!(read(&fixture, "src/SUMMARY.md").contains("[Raft/Votes](new/Raft___Votes.md)"));
+}
