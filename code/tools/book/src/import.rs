@@ -71,7 +71,7 @@ pub fn run_asking(
         } else {
             opting_in::public_pages(&from, &mut Names::new(&from), "")?
         };
-        let mut others = BTreeSet::from_iter(pages.iter().map(|(page, _)| page.clone()));
+        let mut others: BTreeSet<_> = pages.iter().map(|(page, _)| page.clone()).collect();
         let mut held_back = opting_in::held_back(project, &from, &name, pages, &mut report)?;
         others.retain(|page| !held_back.contains(page));
         held_back.extend(questions::declined(project, &name, &others, ask, &mut report)?);
@@ -223,7 +223,7 @@ fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> 
             match entry.file_type()? {
                 _ if SKIPPED.iter().any(|skipped| entry.file_name() == *skipped) => {}
                 kind if kind.is_dir() => {
-                    folders.push((name, is_of_a_tool || is_folder_of_a_tool(&entry.path())))
+                    folders.push((name, is_of_a_tool || is_folder_of_a_tool(&entry.path())));
                 }
                 kind if is_of_a_tool && (kind.is_symlink() || is_markdown(&key(&name))) => {}
                 _ if entry.path().is_file() => files.push(name),

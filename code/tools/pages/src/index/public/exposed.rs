@@ -36,14 +36,14 @@ pub fn warnings(project: &Project) -> Result<Vec<String>> {
         }
         unguarded.extend(entry.is_none().then_some(shown));
     }
-    let list = |files: &BTreeSet<String>| Vec::from_iter(files.iter().cloned()).join(", ");
+    let list = |files: &BTreeSet<String>| files.iter().cloned().collect::<Vec<_>>().join(", ");
     let mut warnings = Vec::new();
     if !tracked.is_empty() {
         warnings.push(format!(
             "warning: git tracks these private files, so all who can read your repository can read them, and a fork on GitHub is public: {}. \
              This command keeps the files, and takes them out of your next commit, but not out of earlier ones:\n    git rm -r --cached -- {}",
             list(&tracked),
-            Vec::from_iter(tracked.iter().map(|it| argument(it))).join(" ")
+            tracked.iter().map(|it| argument(it)).collect::<Vec<_>>().join(" ")
         ));
     }
     if !unguarded.is_empty() {

@@ -59,7 +59,7 @@ impl Files {
     /// Decides on the owner's files by these rules, with all solutions shown, and without reading the course.
     pub fn of_owner(project: &Project, names: &mut Names) -> Result<Self> {
         let mut left_out =
-            BTreeSet::from_iter(Publication::with(project, names)?.private.into_keys());
+            Publication::with(project, names)?.private.into_keys().collect::<BTreeSet<_>>();
         let is_unread = |page: &String| {
             is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
         };
@@ -102,7 +102,7 @@ impl Files {
                 .filter(|_| !users.uses.public.contains(&format!("src/{file}")))
             {
                 Some(folder) if !partly_used.contains(folder) => {
-                    files.withhold(folder, Reason::Tool)
+                    files.withhold(folder, Reason::Tool);
                 }
                 Some(_) => files.withhold(file, Reason::Tool),
                 None => files.decide(outline, file, names, &users, imported.contains(file))?,

@@ -236,7 +236,7 @@ fn a_comment_gets_a_warning_unless_its_page_was_imported() {
     ]);
     let outline = Outline::read(fixture.project(), true).unwrap();
     let warnings = outline.pages.values().flat_map(|it| &it.warnings);
-    assert_eq!(Vec::from_iter(warnings.map(|it| &*it.file)), ["src/a.md"]);
+    assert_eq!(warnings.map(|it| &*it.file).collect::<Vec<_>>(), ["src/a.md"]);
 }
 
 #[test]
