@@ -83,6 +83,8 @@ pub fn run_asking(
     // Private pages may have been copied before a failure.
     let record = out_of_git::update(project, &name, &mut report)?;
     note_folder(project, &name, before.is_empty(), &record)?;
+    // In a long report, the warnings at its beginning would be missed.
+    report.sort_by_key(|line| line.starts_with("warning"));
     let ending =
         [exposed::warnings(project)?, overview::lines(project, &name, &before, &record)?].concat();
     if let Err(error) = listed {

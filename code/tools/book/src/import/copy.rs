@@ -64,7 +64,7 @@ pub(super) fn run(
         files.iter().try_for_each(|file| import.update(file))?;
         for orphan in orphans.iter().map(|it| key(it)).filter(|it| hashes.contains_key(it)) {
             report.push(format!(
-                "warning: src/{name}/{orphan} is kept, although its original is gone, and is published unless it is private: delete it and any line for it in SUMMARY.md if you no longer need it"
+                "warning: src/{name}/{orphan} is kept, although its original is gone, so a commit and the site may still get it: delete it and any line for it in SUMMARY.md if you no longer need it"
             ));
         }
         hashes.retain(|file, _| to.join(file).exists() || from.join(file).exists());

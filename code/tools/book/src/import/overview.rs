@@ -6,14 +6,18 @@ use std::path::Path;
 use anyhow::Result;
 use front::course::markdown::decoded;
 use front::project::Project;
-use notes::dialects::Comments;
+use notes::dialects::{Comments, FrontMatter};
 use notes::document::Document;
-use pages::index::public::held_back::HeldBack;
+use pages::index::public::held_back::{HeldBack, write_private};
 use pages::index::public::{Commit, Names, Reason, text_in};
 
 use super::{files_below, key, listed_in};
 
 pub(super) const CAUTION: &str = "The import knows only the marks of privacy that the manual lists under \"What stays private\". It has not judged what these pages say.";
+
+pub(super) const FILES: &str = "New files that a commit gets, and the site may get, unless you move them out or git ignores them:";
+/// The files that earlier imports have named, one in each line. Whether git tracks a file says nothing of that.
+const NAMED: &str = "own/private/named.txt";
 
 /// Returns the lines for the folder `src/name`, of which SUMMARY.md listed these pages `before`.
 pub(super) fn lines(
@@ -27,36 +31,76 @@ pub(super) fn lines(
         return Ok(Vec::new());
     }
     let new: BTreeSet<_> = listed.difference(before).cloned().collect();
-    let text = |page: &String| text_in(&project.src().join(page)).unwrap_or_default();
     let is_offered =
         |page: &&String| new.contains(*page) || commit.as_ref().is_some_and(|it| it.offers(page));
-    let has_comments = |page: &&String| !Comments::of(&Document::of(&text(page))).closed.is_empty();
-    let commented: Vec<_> =
-        listed.iter().filter(is_offered).filter(has_comments).map(String::as_str).collect();
     let mut lines = Vec::from_iter(named_in_public(project, &listed, record));
-    if !commented.is_empty() {
-        lines.push(format!(
-            "warning: the site leaves out the comments of these pages, but a commit has them: src/{}.",
-            commented.join(", src/")
-        ));
-    }
-    // Without a repository, nothing says which files are new.
-    let is_new = |file: &String| commit.as_ref().map_or(!new.is_empty(), |it| !it.tracks(file));
+    lines.extend(unseen_text(project, listed.iter().filter(is_offered)));
+    let files = new_files(project, name, &listed, record)?;
+    lines.extend(by_folder(FILES, &files));
+    lines.extend(by_folder("New public pages:", &new));
+    lines.extend((!new.is_empty()).then(|| CAUTION.into()));
+    Ok(lines)
+}
+
+/// Returns the files of `src/name` that are neither `listed` nor private, and that no import has named yet.
+fn new_files(
+    project: &Project,
+    name: &str,
+    listed: &BTreeSet<String>,
+    record: &HeldBack,
+) -> Result<BTreeSet<String>> {
     let (mut names, mut files) = (Names::new(project.root()), BTreeSet::new());
     for file in files_below(&project.src().join(name), &mut Vec::new())? {
         let file = format!("{name}/{}", key(&file));
-        if is_new(&file)
-            && !listed.contains(&file)
+        if !listed.contains(&file)
             && record.entry_for(&file).is_none()
             && names.reason(&format!("src/{file}"))? != Some(Reason::Ignored)
         {
             files.insert(file);
         }
     }
-    lines.extend(by_folder("New files, which your next commit gets and the site may get:", &files));
-    lines.extend(by_folder("New public pages:", &new));
-    lines.extend((!new.is_empty()).then(|| CAUTION.into()));
-    Ok(lines)
+    let text = text_in(&project.root().join(NAMED)).unwrap_or_default();
+    let (named, others): (BTreeSet<_>, BTreeSet<_>) =
+        text.lines().partition(|it| Path::new(it).starts_with(name));
+    let all = others.into_iter().chain(files.iter().map(String::as_str));
+    write_private(project, NAMED, &all.flat_map(|file| [file, "\n"]).collect::<String>())?;
+    files.retain(|file| !named.contains(file.as_str()));
+    Ok(files)
+}
+
+/// Returns the lines about the text of these pages that an editor hides, but that others get.
+fn unseen_text<'a>(project: &Project, pages: impl Iterator<Item = &'a String>) -> Vec<String> {
+    let (mut commented, mut with_html, mut keys) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for page in pages {
+        let text = text_in(&project.src().join(page)).unwrap_or_default();
+        let document = Document::of(&text);
+        commented.extend((!Comments::of(&document).closed.is_empty()).then_some(&**page));
+        with_html.extend(document.comments().next().map(|_| &**page));
+        let front_matter = text.lines().take(FrontMatter::of(&text).lines);
+        let pairs = front_matter
+            .filter(|it| it.starts_with(char::is_alphanumeric))
+            .filter_map(|it| it.split_once([':', '=']));
+        keys.extend(pairs.map(|(key, _)| key.trim().to_owned()));
+    }
+    let lines = [
+        (
+            "The site leaves out front matter, but a commit has it. Its keys are: ",
+            Vec::from_iter(keys).join(", "),
+        ),
+        (
+            "warning: these pages have %%comments%% or the like. The site leaves them out, but a commit has them: src/",
+            commented.join(", src/"),
+        ),
+        (
+            "warning: these pages have <!-- HTML comments -->, which stay in the site's source and in a commit: src/",
+            with_html.join(", src/"),
+        ),
+    ];
+    lines
+        .iter()
+        .filter(|(_, list)| !list.is_empty())
+        .map(|(start, list)| format!("{start}{list}."))
+        .collect()
 }
 
 fn by_folder(heading: &str, files: &BTreeSet<String>) -> Vec<String> {

@@ -20,7 +20,10 @@ pub type Ask<'a> = dyn FnMut(&str, &[&str]) -> Result<bool> + 'a;
 
 /// Asks the owner. Any answer but a yes is a no.
 pub fn in_terminal(folder: &str, pages: &[&str]) -> Result<bool> {
-    print!("src/{folder} is new, with these pages: {}.\nPublish them? [y/N] ", pages.join(", "));
+    print!(
+        "src/{folder} is new, with these pages: {}.\nTo keep only some private, press Ctrl-C and give them `publish: false`. Publish them all? [y/N] ",
+        pages.join(", ")
+    );
     io::stdout().flush()?;
     let mut answer = String::new();
     ensure!(io::stdin().read_line(&mut answer)? > 0, "there was no answer, so nothing is imported");

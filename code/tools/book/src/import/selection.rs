@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result};
 use front::course::listed_pages;
-use front::project::Project;
+use front::project::{Project, is_folder_of_a_tool};
 use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in};
 
 use super::{files_below, is_markdown, key, named, python};
@@ -82,7 +82,7 @@ pub(super) fn files(
     let (for_preview, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|file| {
         !is_markdown(&key(file)) && of_hidden.contains(&format!("src/{name}/{}", key(file)))
     });
-    report.extend(not_copied(&others, &mut names)?);
+    report.extend(not_copied(from, &others, &mut names)?);
     Ok(Selection { files: needed, for_preview })
 }
 
@@ -100,10 +100,15 @@ fn ignored(used: impl Iterator<Item = String>, names: &mut Names) -> Result<Opti
     }))
 }
 
-/// Returns the lines that name the files that stay behind, apart from an editor's own dot-files.
-fn not_copied(files: &[PathBuf], names: &mut Names) -> Result<Vec<String>> {
+/// Returns the lines that name the files that stay behind, apart from an editor's own dot-files and the folders of tools.
+fn not_copied(from: &Path, files: &[PathBuf], names: &mut Names) -> Result<Vec<String>> {
     let mut lists = BTreeMap::<_, Vec<_>>::new();
-    for file in files.iter().map(|file| key(file)) {
+    let is_of_a_tool = |file: &Path| {
+        file.ancestors()
+            .skip(1)
+            .any(|it| it != Path::new("") && is_folder_of_a_tool(&from.join(it)))
+    };
+    for file in files.iter().filter(|file| !is_of_a_tool(file)).map(|file| key(file)) {
         let why = match names.reason(&file)? {
             None => "because no public page uses them",
             Some(Reason::Dot) => continue,

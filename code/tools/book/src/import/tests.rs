@@ -44,7 +44,9 @@ fn pages_are_listed_by_number_or_as_their_index_links_them() {
     let summary = SUMMARY.replace("# Study", lines);
     let report = [
         "Git ignores what stays private in src/n, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\".",
-        "New files, which your next commit gets and the site may get:\n  src/n/img: a.png",
+        "The site leaves out front matter, but a commit has it. Its keys are: title.",
+        overview::FILES,
+        "  src/n/img: a.png",
         "New public pages:\n  src/n: Week 10.md, week-2.md",
         "  src/n/Papers: README.md, Zab.md, abd.md, raft (2014).md",
         overview::CAUTION,

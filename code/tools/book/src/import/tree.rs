@@ -51,11 +51,12 @@ pub(super) fn read(
         {
             if let Err(doubt) = FrontMatter::of(text.as_deref().unwrap_or_default()).is_private() {
                 report.push(format!("warning: {page} is treated as a draft: {doubt}"));
-            } else if reason != Reason::Dot {
+            } else if reason == Reason::FrontMatter {
                 report.push(format!(
-                    "{page} is a draft, {}, so it is not published.",
-                    reason.in_words()
+                    "{page} says that it is private or a draft, so it is not published."
                 ));
+            } else if reason != Reason::Dot {
+                report.push(format!("Left out {}: {page}.", reason.in_words()));
             }
             continue;
         }

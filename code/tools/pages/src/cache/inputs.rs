@@ -85,7 +85,12 @@ impl<'a> Inputs<'a> {
     /// Returns the page that has this alias, in any case.
     pub(crate) fn aliased(&self, alias: &str) -> Option<&str> {
         let of_page = |page: &String| {
-            let aliases = ["aliases", "alias"].map(|key| property(&self.text(page), key)).concat();
+            let text = self.text(page);
+            let mut aliases = ["aliases", "alias"].map(|key| property(&text, key)).concat();
+            // Logseq's links name a page by its `title::`, whatever its file is called.
+            if !text.starts_with(['-', '+']) {
+                aliases.extend(property(&text, "title"));
+            }
             aliases.iter().map(|alias| (folded(alias), page.clone())).collect::<Vec<_>>()
         };
         let all = self.aliases.get_or_init(|| self.listed.iter().flat_map(of_page).collect());

@@ -24,10 +24,12 @@ pub(super) fn edits(page: &Document, top: &Top<'_>) -> Edits {
         edits.insert(0, notice("Error.", &doubt.to_string()));
     }
     if let Some(reason) = top.privacy {
-        edits.insert(
-            0,
-            notice("Private.", &format!("A build leaves this page out, {}.", reason.in_words())),
-        );
+        let text = if reason == Reason::HeldBack {
+            "An import has held this page back. To publish it, remove any mark of privacy, list it in SUMMARY.md, and import again.".into()
+        } else {
+            format!("A build leaves this page out, {}.", reason.in_words())
+        };
+        edits.insert(0, notice("Private.", &text));
     }
     if !is_of_the_course(page.name()) && !top.title.is_empty() && !has_title(page, &top.title) {
         // With an id of its own, the title does not take that of a heading with the same words.

@@ -130,7 +130,7 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
 #[ignore = "needs git"]
 fn what_a_commit_gets_all_the_same_is_named() {
     let fixture = repository(&[
-        ("v/Open.md", "%%a remark%% [[visa|this]]"),
+        ("v/Open.md", "%%a remark%% [[visa|this]] <!-- another -->"),
         ("v/Private/Visa.md", ""),
         ("v/Marks.md", PRIVATE),
         ("v/.gitignore", "!Marks.md\n"),
@@ -138,6 +138,7 @@ fn what_a_commit_gets_all_the_same_is_named() {
     let report = import(&fixture, "v").0;
     for said in [
         "a commit has them: src/v/Open.md.",
+        "source and in a commit: src/v/Open.md.",
         "src/v/Open.md names v/Private/Visa.md",
         "asks for them: src/v/Marks.md.",
     ] {
@@ -193,4 +194,19 @@ fn only_a_new_folder_gets_the_new_rule_for_plain_blocks() {
         [false, true]
     );
     assert!(read(&fixture, "src/SUMMARY.md").contains("[Raft/Votes](new/Raft___Votes.md)"));
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_file_is_named_once_even_if_git_tracks_it_already() {
+    let fixture = repository(&[("src/v/a.md", ""), ("src/v/slides.pdf", "")]);
+    for (new, expected) in [("a.md", "slides.pdf"), ("marks.xlsx", "marks.xlsx")] {
+        write(&fixture, &format!("src/v/{new}"), "");
+        staged(&fixture);
+        let report = import(&fixture, "src/v").0 + "\n";
+        assert!(
+            report.contains(&format!("{}\n  src/v: {expected}\n", overview::FILES)),
+            "{report}"
+        );
+    }
 }

@@ -19,7 +19,7 @@ fn notebook(text: &str) -> Fixture {
             "---\naliases:\n  - Other name\n  - Diagrams\n---\n# B\n## Why, then?\nA fact. ^fact1\n",
         ),
         ("src/x/README.md", "# C\n\nText\n"),
-        ("src/n/Raft___Split vote.md", ""),
+        ("src/n/Raft___Split vote.md", "title:: Votes: split?\n"),
         ("src/draft.md", ""),
         ("src/manual/diagrams.md", ""),
         ("src/img/p 1.png", ""),
@@ -326,6 +326,7 @@ fn the_namespaces_and_labels_of_logseq_link() {
     assert_shown(&[
         ("[[raft/split vote]]", "Raft___Split%20vote.md\">raft/split vote</a>"),
         ("[the *vote*]([[Raft/Split vote]]).", "Raft___Split%20vote.md\">the <em>vote</em></a>."),
+        ("[[Votes: split?]]", "Raft___Split%20vote.md\">Votes: split?</a>"),
         ("[see]([[README]])", "<a href=\"../x/index.md\">see</a>"),
         ("`[a]([[README]])`", "<code>[a]([[README]])</code>"),
     ]);
