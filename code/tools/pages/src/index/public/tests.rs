@@ -218,7 +218,7 @@ fn a_build_names_an_ignored_link_and_a_private_page_that_git_tracks() {
     let files = Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false);
     fs::create_dir_all(project.target()).unwrap();
     let report = crate::output::left_out::report(&publication, &files.unwrap()).unwrap();
-    for said in ["leads to them: src/link\n", "git rm -r --cached -- src/marks.md\n"] {
+    for said in ["leads to them: src/link\n", "git rm -r --cached --force -- src/marks.md\n"] {
         assert!(report.contains(said), "{report}");
     }
 }
