@@ -88,7 +88,7 @@ impl Passes {
     }
 
     /// Like [`key`](Self::key), for a test that has all its modules among its files.
-    pub(crate) fn key_with_modules(&self, test: &Test<'_>) -> Key {
+    pub fn key_with_modules(&self, test: &Test<'_>) -> Key {
         self.key_unless(test, reaches_outside)
     }
 

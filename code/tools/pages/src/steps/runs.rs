@@ -18,6 +18,7 @@ use notes::hash::sha256;
 use notes::page::Page;
 use notes::problem::Problem;
 use snippets::Outcome;
+use snippets::editable::Program;
 use snippets::passes::{Key, Passes, Test};
 
 use crate::cache::{Cache, kept};
@@ -127,8 +128,18 @@ pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key
             }
         }
     }
-    let files = examples.iter().map(String::as_str).collect();
-    (!text.is_empty()).then(|| passes.key(&Test { page: &page.name, text: &text, files }))
+    if text.is_empty() {
+        return None;
+    }
+    // An example may take a module from another file with `#[path]`.
+    let read = |main: &String| {
+        Program::read(project, main, None, &|_| ()).ok().filter(Program::has_all_modules)
+    };
+    let programs: Option<Vec<_>> = examples.iter().map(read).collect();
+    let modules = programs.iter().flatten().flat_map(|it| &it.files).map(|file| &file.path);
+    let files = examples.iter().chain(modules).map(String::as_str).collect();
+    let test = Test { page: &page.name, text: &text, files };
+    Some(if programs.is_some() { passes.key_with_modules(&test) } else { passes.key(&test) })
 }
 
 /// Like [`Runs::edits`], with the function that draws a picture from its id and the words of its directive.

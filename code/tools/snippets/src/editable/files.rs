@@ -72,7 +72,7 @@ impl Program {
     }
 
     /// Returns whether each `#[path]` has led to one of its files. One inside braces has not.
-    pub(super) fn has_all_modules(&self) -> bool {
+    pub fn has_all_modules(&self) -> bool {
         self.files.iter().all(|File { source, .. }| {
             let tokens = tokens(source).unwrap_or_default();
             let followed = declarations(source, &tokens).into_iter().filter_map(|it| it.path);
