@@ -46,6 +46,8 @@ pub(super) fn run(
     }
     let mut orphans = if to.exists() { files_below(&to, &mut Vec::new())? } else { Vec::new() };
     orphans.retain(|file| !from.join(file).exists());
+    let contents =
+        fs::read_to_string(project.src().join("SUMMARY.md")).context("src/SUMMARY.md")?;
     record::update(project, from, |hashes| {
         let mut import = Import { from, src: project.src(), name, hashes, report };
         for (orphan, file) in import.pairs(&orphans, &files)? {
@@ -57,7 +59,9 @@ pub(super) fn run(
                 ));
                 files.retain(|it| *it != file);
             } else {
-                import.rename(&orphan, &file)?;
+                let is_named = summary::names(&contents, &import.page(&orphan));
+                let is_public = [is_named, !held_back.contains(&key(&file))];
+                import.follow(&orphan, &file, is_public)?;
             }
         }
         let new = files.iter().filter(|file| !to.join(file).exists()).count();
@@ -117,6 +121,21 @@ impl Import<'_> {
         let all = [equal, similar].concat();
         let pairs = all.iter().filter(|pair| rivals(&all, pair) == 1);
         Ok(pairs.map(|&(orphan, file)| (orphan.clone(), file.clone())).collect())
+    }
+
+    /// Follows a renamed page, given whether SUMMARY.md has its old name, and whether it may be listed under the new one.
+    fn follow(&mut self, orphan: &Path, file: &Path, is_public: [bool; 2]) -> Result<()> {
+        match is_public {
+            // The copy would take its line in SUMMARY.md along, and so publish the private original and its name.
+            [true, false] => return Ok(()),
+            [false, true] if !is_private(&read(&self.from.join(file))?) => self.report.push(format!(
+                "warning: src/{} was not published as src/{}, but nothing holds it back under its new name.",
+                self.page(file),
+                self.page(orphan)
+            )),
+            _ => {}
+        }
+        self.rename(orphan, file)
     }
 
     /// Moves a copy, with any edits, to the new name of its original.

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
+use pages::index::public::Names;
 use pages::index::public::held_back::{HeldBack, write_private};
 use pages::paths::IMPORTS as FILE;
 use sha2::{Digest as _, Sha256};
@@ -32,20 +33,28 @@ pub(super) fn update(
     let (mut all, public) = read(project)?;
     // Two folders of one name must not replace each other's files, so the key is the whole path.
     let result = work(all.entry(relative(&project.root().canonicalize()?, folder)).or_default());
-    write(project, all, |folder, file| public.get(folder).is_some_and(|it| it.contains_key(file)))?;
+    write(project, all, &public)?;
     result
 }
 
-/// Leaves in the committed record only those files of `src/name` whose copies are not held back.
+/// Leaves in the committed record only those files of `src/name` whose copies are neither held back nor ignored.
 pub(super) fn sort(project: &Project, name: &str, held_back: &HeldBack) -> Result<()> {
-    let (all, public) = read(project)?;
-    write(project, all, |folder, file| {
-        let copy = format!("{}/{file}", folder.rsplit('/').next().unwrap_or(folder));
-        let was_public = public.get(folder).is_some_and(|it| it.contains_key(file));
-        let may_be_public =
-            was_public || Path::new(&copy).starts_with(name) && project.src().join(&copy).exists();
-        may_be_public && held_back.entry_for(&copy).is_none()
-    })
+    let ((all, mut public), mut names) = (read(project)?, Names::new(project.root()));
+    for (folder, hashes) in &all {
+        let part = public.entry(folder.clone()).or_default();
+        for (file, hash) in hashes {
+            let copy = format!("{}/{file}", folder.rsplit('/').next().unwrap_or(folder));
+            if !Path::new(&copy).starts_with(name) {
+                continue;
+            }
+            if held_back.entry_for(&copy).is_some() || names.is_ignored(&format!("src/{copy}"))? {
+                part.remove(file);
+            } else if project.src().join(&copy).exists() {
+                part.insert(file.clone(), hash.clone());
+            }
+        }
+    }
+    write(project, all, &public)
 }
 
 /// Returns the whole record, and its committed part. That part wins, because it may have come from another computer.
@@ -65,11 +74,13 @@ fn read(project: &Project) -> Result<(Record, Record)> {
     Ok((all, public))
 }
 
-fn write(project: &Project, all: Record, is_public: impl Fn(&str, &str) -> bool) -> Result<()> {
+/// Stores `all` hashes. Those of the files that `committed` has go into the committed part.
+fn write(project: &Project, all: Record, committed: &Record) -> Result<()> {
     let [mut public, mut private] = <[Record; 2]>::default();
     for (folder, hashes) in all {
         for (file, hash) in hashes {
-            let part = if is_public(&folder, &file) { &mut public } else { &mut private };
+            let is_public = committed.get(&folder).is_some_and(|it| it.contains_key(&file));
+            let part = if is_public { &mut public } else { &mut private };
             part.entry(folder.clone()).or_default().insert(file, hash);
         }
     }

@@ -215,12 +215,15 @@ impl<'a> Summary<'a> {
     }
 
     fn names(&self, page: &str) -> bool {
-        let is_whole =
-            |(at, _): (usize, &str)| ["(", "<", "./"].iter().any(|it| self.old[..at].ends_with(it));
-        [page, &page.replace(' ', "%20")]
-            .iter()
-            .any(|page| self.old.match_indices(page).any(is_whole))
+        names(self.old, page)
     }
+}
+
+/// Returns whether the text of SUMMARY.md names a page, even in a comment.
+pub(super) fn names(text: &str, page: &str) -> bool {
+    let is_whole =
+        |(at, _): (usize, &str)| ["(", "<", "./"].iter().any(|it| text[..at].ends_with(it));
+    [page, &page.replace(' ', "%20")].iter().any(|page| text.match_indices(page).any(is_whole))
 }
 
 fn escaped(title: &str) -> String {

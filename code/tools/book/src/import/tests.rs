@@ -508,7 +508,8 @@ fn an_import_fails_if_a_listed_page_has_moved_to_a_place_that_is_held_back() {
     write(&fixture, "v/Private/Mock exam.md", "# Marks\n");
     fs::remove_file(from.join("Mock exam.md")).unwrap();
     let error = run(project, &from, false).unwrap_err().to_string();
-    assert!(error.contains("Private/Mock exam.md would still be published"), "{error}");
+    assert!(error.contains("src/v/Mock exam.md would still be published"), "{error}");
+    assert!(!read(&fixture, "src/SUMMARY.md").contains("Private"));
 }
 
 #[test]

@@ -210,3 +210,21 @@ fn a_file_is_named_once_even_if_git_tracks_it_already() {
         );
     }
 }
+
+#[test]
+#[ignore = "needs git"]
+fn the_record_does_not_name_a_copy_that_git_ignores() {
+    let fixture = repository(&[("v/a.md", ""), ("v/ex/main.py", ""), ("v/ex/SECRET.key", "")]);
+    write(&fixture, "src/.gitignore", "*.key\n");
+    import(&fixture, "v");
+    let commit = staged(&fixture);
+    assert!(commit.contains("\"ex/main.py\"") && !commit.contains("SECRET"), "{commit}");
+}
+
+#[test]
+fn a_page_that_becomes_public_by_its_new_name_gets_a_warning() {
+    let fixture = notebook(&[("v/a.md", ""), ("v/Private/diary.md", NOTE)]);
+    import(&fixture, "v");
+    rename(&fixture, "v/Private/diary.md", "v/diary.md");
+    assert!(import(&fixture, "v").0.contains("warning: src/v/diary.md was not published as"));
+}

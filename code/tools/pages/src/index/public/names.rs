@@ -68,6 +68,11 @@ impl Names {
         )
     }
 
+    /// Returns whether git ignores a file, whatever other reason it has to be private.
+    pub fn is_ignored(&mut self, name: &str) -> Result<bool> {
+        self.ignored.has(name)
+    }
+
     fn reason_in_rules(&mut self, name: &str) -> Result<Option<Reason>> {
         let stored = match &mut self.stored {
             Some(stored) => stored,
