@@ -36,8 +36,9 @@ pub(super) fn update(project: &Project, name: &str, report: &mut Vec<String>) ->
 
     let (mut record, listed) = (old.outside(folder), listed_in(project, folder)?);
     let mut held_back = BTreeSet::new();
-    for page in
-        all.iter().filter(|it| it.ends_with(".md") && !listed.contains(*it) && !is_needed(it))
+    for page in all
+        .iter()
+        .filter(|file| file.ends_with(".md") && !listed.contains(*file) && !is_needed(file))
     {
         let (name, text) =
             (format!("src/{page}"), fs::read_to_string(project.src().join(page)).ok());
@@ -135,7 +136,7 @@ fn with_whole_folders(top: &str, all: &[String], held_back: &BTreeSet<String>) -
             .collect()
     };
     let is_held = |file: &String| {
-        held_back.contains(file) || around(file).iter().any(|it| held_back.contains(it))
+        held_back.contains(file) || around(file).iter().any(|folder| held_back.contains(folder))
     };
     let open: BTreeSet<_> =
         all.iter().filter(|file| !is_held(file)).flat_map(|file| around(file)).collect();

@@ -31,8 +31,9 @@ pub(super) fn lines(
         return Ok(Vec::new());
     }
     let new: BTreeSet<_> = listed.difference(before).cloned().collect();
-    let is_offered =
-        |page: &&String| new.contains(*page) || commit.as_ref().is_some_and(|it| it.offers(page));
+    let is_offered = |page: &&String| {
+        new.contains(*page) || commit.as_ref().is_some_and(|commit| commit.offers(page))
+    };
     let mut lines = Vec::from_iter(named_in_public(project, &listed, record));
     lines.extend(unseen_text(project, listed.iter().filter(is_offered)));
     let files = new_files(project, name, &listed, record)?;
@@ -61,7 +62,7 @@ fn new_files(
     }
     let text = text_in(&project.root().join(NAMED)).unwrap_or_default();
     let (named, others): (BTreeSet<_>, BTreeSet<_>) =
-        text.lines().partition(|it| Path::new(it).starts_with(name));
+        text.lines().partition(|file| Path::new(file).starts_with(name));
     let all = others.into_iter().chain(files.iter().map(String::as_str));
     write_private(project, NAMED, &all.flat_map(|file| [file, "\n"]).collect::<String>())?;
     files.retain(|file| !named.contains(file.as_str()));
@@ -78,8 +79,8 @@ fn unseen_text<'a>(project: &Project, pages: impl Iterator<Item = &'a String>) -
         with_html.extend(document.comments().next().map(|_| &**page));
         let front_matter = text.lines().take(FrontMatter::of(&text).lines);
         let pairs = front_matter
-            .filter(|it| it.starts_with(char::is_alphanumeric))
-            .filter_map(|it| it.split_once([':', '=']));
+            .filter(|line| line.starts_with(char::is_alphanumeric))
+            .filter_map(|line| line.split_once([':', '=']));
         keys.extend(pairs.map(|(key, _)| key.trim().to_owned()));
     }
     let lines = [
@@ -132,14 +133,15 @@ fn named_in_public(
         let starts = text
             .split("[[")
             .skip(1)
-            .chain(text.split("](").skip(1).filter(|it| it.contains(".md")));
+            .chain(text.split("](").skip(1).filter(|rest| rest.contains(".md")));
         let targets =
             starts.filter_map(|rest| rest.split([']', '|', '#', '\n']).next()?.split(".md").next());
         let named = targets.filter_map(|target| {
             private.get(&stem(&decoded(target.trim_matches(['<', ' ', '\\']))))
         });
         // Every folder may have a README.
-        let named = named.filter(|it| page != "SUMMARY.md" || decoded(&text).contains(it.as_str()));
+        let named = named
+            .filter(|private| page != "SUMMARY.md" || decoded(&text).contains(private.as_str()));
         found.extend(named.map(|private| format!("src/{page} names {private}")));
     }
     (!found.is_empty()).then(|| {

@@ -47,7 +47,7 @@ pub(super) fn declined(
         folders.entry(folder).or_default().push(page);
     }
     let count = record.len();
-    for (folder, pages) in folders.iter().filter(|it| !known.contains(it.0)) {
+    for (folder, pages) in folders.iter().filter(|entry| !known.contains(entry.0)) {
         if !is_refused(&record, folder) && !ask(folder, pages)? {
             // To refuse the loose pages of a vault is not to refuse all its folders.
             record.insert(format!("{folder}/{}", if *folder == name { ONLY_PAGES } else { "" }));

@@ -79,12 +79,12 @@ fn write(project: &Project, all: Record, committed: &Record) -> Result<()> {
     let [mut public, mut private] = <[Record; 2]>::default();
     for (folder, hashes) in all {
         for (file, hash) in hashes {
-            let is_public = committed.get(&folder).is_some_and(|it| it.contains_key(&file));
+            let is_public = committed.get(&folder).is_some_and(|hashes| hashes.contains_key(&file));
             let part = if is_public { &mut public } else { &mut private };
             part.entry(folder.clone()).or_default().insert(file, hash);
         }
     }
-    let text = |part: &Record| serde_json::to_string_pretty(part).map(|it| it + "\n");
+    let text = |part: &Record| serde_json::to_string_pretty(part).map(|json| json + "\n");
     let is_wanted =
         |part: &Record, name: &str| !part.is_empty() || project.root().join(name).exists();
     if is_wanted(&private, PRIVATE) {

@@ -106,7 +106,7 @@ fn not_copied(from: &Path, files: &[PathBuf], names: &mut Names) -> Result<Vec<S
     let is_of_a_tool = |file: &Path| {
         file.ancestors()
             .skip(1)
-            .any(|it| it != Path::new("") && is_folder_of_a_tool(&from.join(it)))
+            .any(|folder| folder != Path::new("") && is_folder_of_a_tool(&from.join(folder)))
     };
     for file in files.iter().filter(|file| !is_of_a_tool(file)).map(|file| key(file)) {
         let why = match names.reason(&file)? {

@@ -51,8 +51,10 @@ pub(super) fn without(old: &str, pages: &BTreeSet<String>) -> (String, String) {
     for at in (0..summary.lines.len()).rev() {
         let line = &summary.lines[at];
         // A page outside the lists has no mark before its link.
-        let page =
-            line.item.clone().map_or_else(|| item_in(&format!("- {}", line.text)), |it| Some(it.1));
+        let page = line
+            .item
+            .clone()
+            .map_or_else(|| item_in(&format!("- {}", line.text)), |item| Some(item.1));
         let is_private = page.clone().flatten().is_some_and(|page| pages.contains(&page));
         let has_children = summary.has_children(at);
         if is_private && has_children {
@@ -222,7 +224,7 @@ impl<'a> Summary<'a> {
 /// Returns whether the text of SUMMARY.md names a page, even in a comment.
 pub(super) fn names(text: &str, page: &str) -> bool {
     let is_whole =
-        |(at, _): (usize, &str)| ["(", "<", "./"].iter().any(|it| text[..at].ends_with(it));
+        |(at, _): (usize, &str)| ["(", "<", "./"].iter().any(|start| text[..at].ends_with(start));
     [page, &page.replace(' ', "%20")].iter().any(|page| text.match_indices(page).any(is_whole))
 }
 

@@ -179,7 +179,10 @@ fn arrange(nodes: &mut [Node], contents: &str) {
     });
     let mut counts = BTreeMap::<String, usize>::new();
     nodes.iter().for_each(|node| *counts.entry(node.title.clone()).or_default() += 1);
-    nodes.iter_mut().filter(|it| counts[&it.title] > 1).for_each(|it| it.title = shown(&it.name));
+    nodes
+        .iter_mut()
+        .filter(|node| counts[&node.title] > 1)
+        .for_each(|node| node.title = shown(&node.name));
 }
 
 /// Returns a file's name as a title. Logseq keeps the page `Raft/Elections` in `Raft___Elections.md`.

@@ -123,7 +123,7 @@ fn a_fork_of_each_of_the_last_two_releases_merges_and_builds() {
     fork.git(&["add", "--all"]);
     fork.git(&["commit", "--allow-empty", "--message=Newer"]);
     for (release, leaves_a_blank_line) in
-        releases[..2].iter().flat_map(|it| [(it, true), (it, false)])
+        releases[..2].iter().flat_map(|release| [(release, true), (release, false)])
     {
         fork.git(&["checkout", "-B", "owner", release]);
         work_as_an_owner(&fork, leaves_a_blank_line);

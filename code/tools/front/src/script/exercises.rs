@@ -33,7 +33,12 @@ impl Script {
             return Err(format!("exercise {number} has several programs: {}", names.join(", ")));
         }
         let has_one_exercise = |folder: &PathBuf| {
-            exercises.all.iter().filter(|it| folder_of(project, &it.page) == *folder).count() == 1
+            exercises
+                .all
+                .iter()
+                .filter(|exercise| folder_of(project, &exercise.page) == *folder)
+                .count()
+                == 1
         };
         let folder = numbered.pop_first().or(folder.filter(has_one_exercise));
         Ok(folder.and_then(|folder| Self::in_folder(&folder)))

@@ -19,7 +19,7 @@ impl Notebook {
     fn shown(&self, script: Result<Script, String>) -> String {
         script.map_or_else(
             |error| error,
-            |it| format!("{} {:?}", self.0.name_of(&it.file), it.arguments),
+            |script| format!("{} {:?}", self.0.name_of(&script.file), script.arguments),
         )
     }
 }
@@ -34,8 +34,9 @@ impl Drop for Notebook {
 fn a_path_is_read_as_people_type_it_and_a_scenario_keeps_its_name() {
     let files = ["src/n/main.py", "src/n/ex 1/main.py", "src/n/ex2/main.py", "src/n/raft/main.py"];
     let notebook = Notebook::new("paths", &files.map(|name| (name, "")));
-    let named =
-        |words| Script::named(&notebook.0, "src/n/a.md", words).map(|it| notebook.shown(it));
+    let named = |words| {
+        Script::named(&notebook.0, "src/n/a.md", words).map(|script| notebook.shown(script))
+    };
     for (words, expected) in [
         ("main.py 3 'a b' $c", r#"src/n/main.py ["3", "a b", "$c"]"#),
         (".", "src/n/main.py []"),

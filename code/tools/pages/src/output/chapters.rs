@@ -104,7 +104,7 @@ pub(crate) fn stand_ins(
         let has_own_crate =
             is_own_crate_due && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
         let snippets = for_jobs(&all, crates, edition);
-        snippet_count += all.iter().filter(|it| !it.info.contains("ignore")).count();
+        snippet_count += all.iter().filter(|snippet| !snippet.info.contains("ignore")).count();
         let mut keys: Vec<_> = snippets.iter().map(|snippet| snippet.key(&passes)).collect();
         keys.extend(editable::keys(project, whole, &passes));
         keys.extend(runs::key(project, page, &passes));
@@ -147,13 +147,13 @@ fn in_rust(page: &Document, imported: &Imported) -> Vec<Snippet> {
     let has_text_blocks = imported.says(PLAIN_BLOCKS_ARE_TEXT, page.below_src());
     snippets_of(page)
         .into_iter()
-        .filter(|it| !has_text_blocks || !it.info.trim().is_empty())
+        .filter(|snippet| !has_text_blocks || !snippet.info.trim().is_empty())
         .collect()
 }
 
 /// Returns those of `all` snippets of a page that a job tests.
 fn for_jobs(all: &[Snippet], crates: &[String], edition: Option<&str>) -> Vec<Snippet> {
-    let snippets = all.iter().filter(|it| !it.needs_search_path(crates));
+    let snippets = all.iter().filter(|snippet| !snippet.needs_search_path(crates));
     snippets.map(|snippet| snippet.clone().in_edition(edition)).collect()
 }
 
@@ -239,8 +239,9 @@ impl Job {
         let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
         let passes = Passes::open(project, &self.crates)?;
         let (imported, edition) = (Imported::read(project)?, self.edition.as_deref());
-        let ours =
-            whole.iter().flat_map(|it| for_jobs(&in_rust(it, &imported), &self.crates, edition));
+        let ours = whole
+            .iter()
+            .flat_map(|page| for_jobs(&in_rust(page, &imported), &self.crates, edition));
         let mut failures =
             snippets::run(project, &ours.collect::<Vec<_>>(), &self.crates, &passes)?.problems;
         let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };

@@ -58,7 +58,9 @@ pub fn report(publication: &Publication, files: &Files) -> Result<String> {
     if lists.values().any(|list| list.len() > NAMED) {
         report += &format!("The whole lists are in {}.\n", file.display());
     }
-    report.extend(exposed::warnings(&publication.project)?.iter().flat_map(|it| [it, "\n"]));
+    report.extend(
+        exposed::warnings(&publication.project)?.iter().flat_map(|warning| [warning, "\n"]),
+    );
     Ok(report)
 }
 

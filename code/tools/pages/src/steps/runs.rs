@@ -133,13 +133,14 @@ pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key
     }
     // A module with a `#[path]` may be anywhere, so it counts only if it is found.
     let has_path = |main: &&String| {
-        shell::read_text(project.root().join(main)).is_ok_and(|it| it.contains("#[path"))
+        shell::read_text(project.root().join(main)).is_ok_and(|text| text.contains("#[path"))
     };
     let read = |main: &String| {
         Program::read(project, main, None, &|_| ()).ok().filter(Program::has_all_modules)
     };
     let programs: Option<Vec<_>> = examples.iter().filter(has_path).map(read).collect();
-    let modules = programs.iter().flatten().flat_map(|it| &it.files).map(|file| &file.path);
+    let modules =
+        programs.iter().flatten().flat_map(|program| &program.files).map(|file| &file.path);
     let files = examples.iter().chain(modules).map(String::as_str).collect();
     let test = Test { page: &page.name, text: &text, files };
     Some(if programs.is_some() { passes.key_with_modules(&test) } else { passes.key(&test) })

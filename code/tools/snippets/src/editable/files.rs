@@ -75,7 +75,9 @@ impl Program {
     pub fn has_all_modules(&self) -> bool {
         self.files.iter().all(|File { source, .. }| {
             let tokens = tokens(source).unwrap_or_default();
-            let followed = declarations(source, &tokens).into_iter().filter_map(|it| it.path);
+            let followed = declarations(source, &tokens)
+                .into_iter()
+                .filter_map(|declaration| declaration.path);
             followed.count() == source.matches(MODULE_PATH).count()
         })
     }

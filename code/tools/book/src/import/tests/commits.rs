@@ -66,7 +66,7 @@ fn a_commit_has_neither_the_text_nor_the_name_of_what_is_held_back() {
                 !commit.contains("SECRET") && !commit.contains("Private"),
                 "{report}\n{commit}"
             );
-            assert!(["+picture", "+Included"].iter().all(|it| commit.contains(it)), "{commit}");
+            assert!(["+picture", "+Included"].iter().all(|text| commit.contains(text)), "{commit}");
             assert_eq!(
                 (commit.contains("*.aux"), report.contains("warning")),
                 (own_rules, false),
@@ -117,7 +117,7 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     assert!(
         !summary.contains("job") && read(&fixture, "own/private/unlisted.txt").contains("SECRET")
     );
-    git(&fixture, report.lines().find_map(|it| it.strip_prefix("    git ")).expect(&report));
+    git(&fixture, report.lines().find_map(|line| line.strip_prefix("    git ")).expect(&report));
     let commit = staged(&fixture);
     assert!(!commit.contains("SECRET"), "{commit}");
     assert!(
@@ -159,7 +159,7 @@ fn nothing_is_copied_if_git_cannot_read_the_repository() {
 #[test]
 fn a_refused_folder_stays_private_until_the_owner_changes_their_mind() {
     let fixture =
-        notebook(&["v/a.md", "v/Home/b.md", "v/Home/x/c.md", "v/Work/d.md"].map(|it| (it, "")));
+        notebook(&["v/a.md", "v/Home/b.md", "v/Home/x/c.md", "v/Work/d.md"].map(|file| (file, "")));
     let (project, from) = (fixture.project(), fixture.project().root().join("v"));
     let asked = |yes: &str| {
         let mut asked = Vec::new();
@@ -190,7 +190,7 @@ fn only_a_new_folder_gets_the_new_rule_for_plain_blocks() {
     }
     let imported = Imported::read(fixture.project()).unwrap();
     assert_eq!(
-        ["old/a.md", "new/b.md"].map(|it| imported.says(PLAIN_BLOCKS_ARE_TEXT, it)),
+        ["old/a.md", "new/b.md"].map(|page| imported.says(PLAIN_BLOCKS_ARE_TEXT, page)),
         [false, true]
     );
     assert!(read(&fixture, "src/SUMMARY.md").contains("[Raft/Votes](new/Raft___Votes.md)"));

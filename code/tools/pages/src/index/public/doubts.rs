@@ -144,8 +144,8 @@ pub(crate) fn of_comments(vault: &Vault<'_>, page: &Document) -> Result<Option<P
     let page = without_front_matter(page);
     let comments = Comments::of(&page);
     // The surprising ones have warnings of their own.
-    let named: BTreeSet<_> = comments.surprising(&page).map(|it| it.start).collect();
-    let starts = comments.closed.iter().map(|it| it.start);
+    let named: BTreeSet<_> = comments.surprising(&page).map(|comment| comment.start).collect();
+    let starts = comments.closed.iter().map(|comment| comment.start);
     let starts: Vec<_> =
         starts.filter(|at| page.text()[*at..].starts_with("%%") && !named.contains(at)).collect();
     let Some(first) = starts.first() else { return Ok(None) };

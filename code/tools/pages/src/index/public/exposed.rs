@@ -43,7 +43,7 @@ pub fn warnings(project: &Project) -> Result<Vec<String>> {
             "warning: git tracks these private files, so all who can read your repository can read them, and a fork on GitHub is public: {}. \
              This command keeps the files, and takes them out of your next commit, but not out of earlier ones:\n    git rm -r --cached --force -- {}",
             list(&tracked),
-            tracked.iter().map(|it| argument(it)).collect::<Vec<_>>().join(" ")
+            tracked.iter().map(|file| argument(file)).collect::<Vec<_>>().join(" ")
         ));
     }
     if !unguarded.is_empty() {

@@ -79,12 +79,14 @@ impl Files {
         files
             .private
             .extend(withheld.files(project).into_iter().map(|it| (it.into(), Reason::Solution)));
-        let (mut pages, mut own): (Vec<_>, Vec<_>) = all_files(project).partition(|it| is_page(it));
+        let (mut pages, mut own): (Vec<_>, Vec<_>) =
+            all_files(project).partition(|file| is_page(file));
         own.retain(|file| {
             !is_shipped(file) && !is_written(file) && !files.private.contains_key(file)
         });
         let of_tools = folders::of_tools(&project.src(), &own);
-        let folder_of_a_tool = |file: &str| around(file).find_map(|it| of_tools.get(it).copied());
+        let folder_of_a_tool =
+            |file: &str| around(file).find_map(|folder| of_tools.get(folder).copied());
         pages.retain(|page| outline.pages.contains_key(page) || folder_of_a_tool(page).is_none());
         files.unselected = unselected_pages(project, &pages)
             .into_iter()
@@ -268,12 +270,12 @@ fn ignored_links(project: &Project, names: &mut Names) -> Result<Vec<String>> {
     let all = WalkDir::new(project.src()).min_depth(1).sort_by_file_name().into_iter();
     let entries = all.filter_entry(|entry| !is_dot_name(&entry.file_name().to_string_lossy()));
     let mut links = Vec::new();
-    for link in entries.flatten().filter(|it| it.path_is_symlink() && it.path().is_dir()) {
+    for link in entries.flatten().filter(|entry| entry.path_is_symlink() && entry.path().is_dir()) {
         let name = project.name_of(link.path());
         if names.reason(&name)? == Some(Reason::Ignored)
             && !around(&name)
                 .chain([&*name])
-                .any(|it| is_folder_of_a_tool(&project.root().join(it)))
+                .any(|folder| is_folder_of_a_tool(&project.root().join(folder)))
         {
             links.push(name.replacen("src/", "", 1));
         }

@@ -36,7 +36,9 @@ pub(super) fn place_of(folder: &Path) -> Result<Place> {
 /// Returns the nearest `.git` in or above a folder.
 pub(super) fn repository_around(folder: &Path) -> Option<PathBuf> {
     let real = folder.canonicalize().ok()?;
-    real.ancestors().map(|it| it.join(".git")).find(|it| it.symlink_metadata().is_ok())
+    real.ancestors()
+        .map(|folder| folder.join(".git"))
+        .find(|folder| folder.symlink_metadata().is_ok())
 }
 
 pub(super) fn run(folder: &Path, arguments: &[impl AsRef<OsStr>]) -> io::Result<Output> {

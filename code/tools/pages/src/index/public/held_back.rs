@@ -65,7 +65,7 @@ impl HeldBack {
     /// Returns the record without what it says of the contents of a folder.
     pub fn outside(&self, folder: &str) -> Self {
         let others = |all: &BTreeSet<String>| -> BTreeSet<String> {
-            all.iter().filter(|it| !Path::new(it).starts_with(folder)).cloned().collect()
+            all.iter().filter(|path| !Path::new(path).starts_with(folder)).cloned().collect()
         };
         let mut rest = Self { pages: others(&self.pages), ..Self::default() };
         rest.extend(others(&self.paths));
@@ -76,7 +76,7 @@ impl HeldBack {
     pub fn entry_for(&self, file: &str) -> Option<&str> {
         let file = composed(file);
         let folders = file.match_indices('/').map(|(at, _)| &file[..=at]);
-        folders.chain([&*file]).find_map(|it| self.composed.get(it)).map(String::as_str)
+        folders.chain([&*file]).find_map(|path| self.composed.get(path)).map(String::as_str)
     }
 
     /// Stores the record, and makes git ignore all that it names.
@@ -162,7 +162,7 @@ pub fn write_private(project: &Project, name: &str, text: &str) -> Result<()> {
 pub fn private_attachments(project: &Project) -> Vec<(String, PathBuf)> {
     let folder = project.root().join(PRIVATE_ATTACHMENTS);
     let all = WalkDir::new(&folder).sort_by_file_name().into_iter().flatten();
-    let named = all.filter(|it| it.file_type().is_file()).filter_map(|file| {
+    let named = all.filter(|entry| entry.file_type().is_file()).filter_map(|file| {
         Some((with_slashes(file.path().strip_prefix(&folder).ok()?), file.path().to_owned()))
     });
     named.filter(|(name, _)| !project.src().join(name).exists()).collect()

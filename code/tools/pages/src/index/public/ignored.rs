@@ -81,15 +81,16 @@ fn without_repository(tree: &Path, arguments: &[OsString]) -> io::Result<Output>
 /// Fails if the owner has rules that may apply to a file, because without git nothing can follow them.
 fn refuse_rules(tree: &Path, file: &Path) -> Result<()> {
     let repository = git::repository_around(tree);
-    if let Some(link) = repository.as_ref().filter(|it| it.is_file()) {
+    if let Some(link) = repository.as_ref().filter(|path| path.is_file()) {
         bail!(
             "{} leads to rules that may name private files, but git is not installed",
             link.display()
         );
     }
     let in_folders = file.ancestors().skip(1).map(|folder| tree.join(folder).join(".gitignore"));
-    let of_repository =
-        repository.iter().flat_map(|it| [it.join("info/exclude"), it.with_file_name(".gitignore")]);
+    let of_repository = repository
+        .iter()
+        .flat_map(|git| [git.join("info/exclude"), git.with_file_name(".gitignore")]);
     for rules in in_folders.chain(of_repository) {
         let text = if rules.exists() { shell::read_text(&rules)? } else { String::new() };
         // An import's rules only repeat its record, which a build reads by itself.

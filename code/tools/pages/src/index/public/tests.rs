@@ -171,7 +171,7 @@ fn files_follow_their_pages_and_folders() {
         "src/v/venv/lib/site.py",
         "src/v/venv/pyvenv.cfg",
     ];
-    notebook.extend(others.map(|it| (it, "")));
+    notebook.extend(others.map(|file| (file, "")));
     let files = files(&notebook, true);
     let private = [
         ("v/draft.png", Reason::UnlistedUse),
@@ -235,8 +235,8 @@ fn a_comment_gets_a_warning_unless_its_page_was_imported() {
         ("src/old/a.md", text),
     ]);
     let outline = Outline::read(fixture.project(), true).unwrap();
-    let warnings = outline.pages.values().flat_map(|it| &it.warnings);
-    assert_eq!(warnings.map(|it| &*it.file).collect::<Vec<_>>(), ["src/a.md"]);
+    let warnings = outline.pages.values().flat_map(|facts| &facts.warnings);
+    assert_eq!(warnings.map(|warning| &*warning.file).collect::<Vec<_>>(), ["src/a.md"]);
 }
 
 #[test]

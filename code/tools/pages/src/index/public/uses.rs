@@ -100,7 +100,7 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
 /// Returns the files without which these pages below `src/` can be neither built nor tested.
 pub fn read_for(project: &Project, pages: &[String]) -> Result<BTreeSet<String>> {
     let vault = Vault::new(project);
-    let of_scripts = scripts_of(project, pages)?.into_iter().flat_map(|it| it.files());
+    let of_scripts = scripts_of(project, pages)?.into_iter().flat_map(|script| script.files());
     let mut files: BTreeSet<_> = of_scripts.map(|file| project.name_of(&file)).collect();
     for page in pages {
         files.extend(sources(&vault, &shown(project, page)?));
@@ -117,7 +117,7 @@ fn shown(project: &Project, page: &str) -> Result<Document> {
 /// Returns the files that a page includes, and its programs.
 fn sources(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
     let mut files = programs(vault, page);
-    files.extend(page.includes().into_iter().flat_map(|it| it.read.clone()));
+    files.extend(page.includes().into_iter().flat_map(|include| include.read.clone()));
     files
 }
 

@@ -20,7 +20,7 @@ pub(super) fn add_held_back(project: &Project, book: &mut Value) -> Result<Proje
         // The owner may have deleted it since.
         let Ok(page) = Page::read(project, &project.src().join(path)) else { continue };
         items.push(json!({ "Chapter": {
-            "name": path.split_once('/').map_or(&**path, |it| it.1).trim_end_matches(".md"),
+            "name": path.split_once('/').map_or(&**path, |parts| parts.1).trim_end_matches(".md"),
             "content": page.with_includes(project).text(),
             "number": null, "sub_items": [], "parent_names": [], "path": path, "source_path": path,
         } }));

@@ -28,7 +28,7 @@ pub(super) fn address(page: &str, file: &str) -> String {
 
 /// Redirects ordinary links to the published paths, and reports missing pages and pictures.
 pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, changes: &mut Edits) {
-    for (target, range) in targets(parsed).into_iter().filter(|it| !it.0.starts_with("[[")) {
+    for (target, range) in targets(parsed).into_iter().filter(|link| !link.0.starts_with("[[")) {
         let written = &parsed.text[range.clone()];
         let new = redirected(vault, page, &target).unwrap_or_else(|why| {
             changes.warn(range.start, format!("the link to {target} {why}"));

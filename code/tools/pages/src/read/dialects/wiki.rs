@@ -30,7 +30,7 @@ pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, chan
         || Parser::new_ext(markdown, options() | Options::ENABLE_WIKILINKS).into_offset_iter();
     let ranges: Vec<Range<usize>> =
         catch_unwind(|| events().filter_map(wiki).collect()).unwrap_or_default();
-    for Range { start, .. } in ranges.into_iter().filter(|it| !labelled.contains(&it.start)) {
+    for Range { start, .. } in ranges.into_iter().filter(|range| !labelled.contains(&range.start)) {
         let Some(end) = text[start..].find("]]").map(|at| start + at + 2) else { continue };
         let Some((mark, inner)) = text[start..end - 2].split_once("[[") else { continue };
         // Nested lists, citations such as `[[1]](address)` and indices such as `log[[i]]` are not wiki links.
@@ -68,9 +68,12 @@ fn translate_labelled(
     });
     for at in parsed.signs(']').chain(in_links) {
         let (before, rest) = parsed.line_at(at);
-        let inner = rest.strip_prefix("]([[").and_then(|it| it.split_once("]])")).map(|it| it.0);
+        let inner = rest
+            .strip_prefix("]([[")
+            .and_then(|parts| parts.split_once("]])"))
+            .map(|parts| parts.0);
         let Some((inner, label)) =
-            inner.filter(|it| !it.contains(['[', ']', '|'])).zip(before.rfind('['))
+            inner.filter(|name| !name.contains(['[', ']', '|'])).zip(before.rfind('['))
         else {
             continue;
         };

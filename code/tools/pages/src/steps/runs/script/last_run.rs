@@ -41,7 +41,7 @@ impl Inputs {
         let entries = all.into_iter().filter_entry(counts).flatten();
         Self(
             entries
-                .filter_map(|it| Some((project.name_of(it.path()), state_of(it.path())?)))
+                .filter_map(|entry| Some((project.name_of(entry.path()), state_of(entry.path())?)))
                 .collect(),
         )
     }
