@@ -117,7 +117,7 @@ fn resolve(fork: &Repository, file: &str) {
 #[ignore = "needs the releases and mdBook and --thorough"]
 fn a_fork_of_each_of_the_last_two_releases_merges_and_builds() {
     let (fork, releases) = (cloned(), releases());
-    fork.git(&["checkout", "-b", "newer", &releases[0]]);
+    fork.git(&["checkout", "--force", "-b", "newer", &releases[0]]);
     fork.git(&["rm", "-r", "--quiet", "src", "code"]);
     fork.copy_notebook();
     fork.git(&["add", "--all"]);
