@@ -211,8 +211,8 @@ pub fn assert_kept(scenario: &Scenario, run: &Run, report: &Report) {
     let replay = serde_json::to_string(run).expect("a run is plain data");
     assert_eq!(report.error, None, "{} in the run {replay}", scenario.name);
     let circumstances = run.circumstances(scenario).expect("the run fits");
-    let applies = |name| scenario.unmet_premise(name, circumstances).is_none();
-    if let Some((guarantee, violation)) = report.violations().find(|(it, _)| applies(it.name))
+    let applies = |guarantee| scenario.excuse(guarantee, circumstances).is_none();
+    if let Some((guarantee, violation)) = report.violations().find(|(it, _)| applies(it))
         && !(effort::edited() && is_only_slow(scenario, run))
     {
         panic!(

@@ -6,7 +6,7 @@ pub use large::RAFT_FOR_A_SERVICE;
 
 use crate::failure::{explained, is_only_slow};
 use distsys::layer::{SECONDS, names::C};
-use distsys::scenarios::{AnyWorld, Guarantee, Outcome, Parameter, Premise, Run, Scenario, drawn};
+use distsys::scenarios::{AnyWorld, Outcome, Outcomes, Parameter, Premise, Run, Scenario, drawn};
 use distsys::search::with_drawn_faults;
 use distsys::sim::erased::Erased;
 use distsys::sim::menu::Clocks;
@@ -147,11 +147,9 @@ impl<'a> Swarm<'a> {
             let run = self.run(seed);
             let mut world = self.scenario.open(&run).expect("the run fits");
             let is_over = run.finish(&mut *world).is_ok();
-            let outcomes = world.outcomes(is_over);
-            let is_broken = |(it, outcome): &(Guarantee, Outcome)| {
-                outcome.is_broken() && self.applies(it, &run)
-            };
-            if !is_over || outcomes.iter().any(is_broken) && !is_only_slow(self.scenario, &run) {
+            let outcomes = self.verdict(&run, &mut *world, is_over);
+            let is_broken = outcomes.iter().any(|(_, outcome)| outcome.is_broken());
+            if !is_over || is_broken && !is_only_slow(self.scenario, &run) {
                 self.assert_kept(&self.count([seed]));
             } else if outcomes.iter().any(|(_, it)| it.is_undecided()) {
                 println!("{}: seed {seed} is skipped, because it is undecided", self.scenario.name);
@@ -161,10 +159,12 @@ impl<'a> Swarm<'a> {
         println!("{}: {seed} runs", self.scenario.name);
     }
 
-    /// Returns false for a guarantee about runs without faults in a run that has some.
-    fn applies(&self, guarantee: &Guarantee, run: &Run) -> bool {
-        self.scenario.premise(guarantee.name) != Some(Premise::NoFaults)
-            || !run.circumstances(self.scenario).expect("the run fits").has_faults
+    fn verdict(&self, run: &Run, world: &mut dyn AnyWorld, is_over: bool) -> Outcomes {
+        self.scenario.verdict(
+            world,
+            is_over,
+            run.circumstances(self.scenario).expect("the run fits"),
+        )
     }
 
     /// Counts the properties that excuse the run, and returns those that it breaks.
@@ -173,15 +173,17 @@ impl<'a> Swarm<'a> {
         let over = run.finish(&mut *world).is_ok();
         let mut broken = if over { Vec::new() } else { vec![ENDLESS] };
         let mut is_skipped = false;
-        for (guarantee, outcome) in
-            world.outcomes(over).into_iter().filter(|(it, _)| self.applies(it, run))
-        {
+        for (guarantee, outcome) in self.verdict(run, &mut *world, over) {
             if outcome.is_undecided() {
                 is_skipped = true;
             } else if outcome.is_broken() {
                 broken.push(guarantee.name);
-            } else if guarantee.kind == Kind::Liveness {
-                let is_excused = !obliges(&mut *world, guarantee.name);
+            } else if guarantee.kind == Kind::Liveness
+                // The generator draws no run without faults.
+                && (outcome == Outcome::Holds
+                    || self.scenario.premise(guarantee.name) != Some(Premise::NoFaults))
+            {
+                let is_excused = outcome != Outcome::Holds || !obliges(&mut *world, guarantee.name);
                 *counts.excused.entry(guarantee.name).or_default() += u64::from(is_excused);
             }
         }

@@ -142,7 +142,7 @@ impl Subject {
         let scenario = (self.scenario)();
         let mut report = report(&scenario, run)?;
         let circumstances = run.circumstances(&scenario)?;
-        report.verdicts.retain(|(it, _)| scenario.unmet_premise(it.name, circumstances).is_none());
+        report.verdicts.retain(|(it, _)| scenario.excuse(it, circumstances).is_none());
         // A drawn run that was to keep to a menu was judged by safety alone.
         if circumstances.is_drawn && report.violations().any(|(it, _)| it.kind == Kind::Safety) {
             report.verdicts.retain(|(it, _)| it.kind == Kind::Safety);

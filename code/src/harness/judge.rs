@@ -153,7 +153,7 @@ impl Progress {
     /// Returns whether a guarantee is of this kind and is to be checked in the current run.
     fn begin_check(&mut self, index: usize, kind: Kind, run: Circumstances) -> bool {
         let finding = &mut self.report.findings[index];
-        if matches!(finding.premise, Some(premise) if premise.unmet_in(run).is_some()) {
+        if run.excuse(finding.kind, finding.premise).is_some() {
             return false;
         }
         finding.is_checked |= finding.kind == kind;

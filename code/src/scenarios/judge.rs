@@ -70,14 +70,20 @@ impl Run {
     /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| matches!(it, Outcome::Excused(_))));
     /// ```
     pub fn judge(&self, scenario: &Scenario) -> Result<Outcomes, String> {
+        self.judge_under(scenario, self.circumstances_in_model(scenario)?)
+    }
+
+    /// Like [`Run::judge`], but only these circumstances excuse the run.
+    #[doc(hidden)]
+    pub fn judge_under(
+        &self,
+        scenario: &Scenario,
+        circumstances: Circumstances,
+    ) -> Result<Outcomes, String> {
         let mut world = scenario.open(self)?;
         let is_over = self.finish(&mut *world).is_ok();
-        let mut outcomes = self.judge_by_premises(scenario, &mut *world, is_over)?;
-        for (guarantee, outcome) in &mut outcomes {
-            if let Some(reason) = self.excuse(scenario, guarantee.kind)? {
-                *outcome = Outcome::Excused(reason);
-            }
-        }
+        let mut outcomes = scenario.verdict(&mut *world, is_over, circumstances);
+        self.allow_more_time(&mut *world, &mut outcomes);
         Ok(outcomes)
     }
 
@@ -89,18 +95,7 @@ impl Run {
         world: &mut dyn AnyWorld,
         is_over: bool,
     ) -> Result<Outcomes, String> {
-        let mut outcomes = world.outcomes(is_over);
-        let mut circumstances = self.circumstances(scenario)?;
-        // A planned crash may never strike.
-        if let Some(trace) = world.simulator().and_then(|it| it.trace.as_ref()) {
-            circumstances.has_crash =
-                trace.records.iter().any(|it| matches!(it.what, What::Crash { .. }));
-        }
-        for (guarantee, outcome) in &mut outcomes {
-            if let Some(reason) = scenario.unmet_premise(guarantee.name, circumstances) {
-                *outcome = Outcome::Excused(reason);
-            }
-        }
+        let mut outcomes = scenario.verdict(world, is_over, self.circumstances(scenario)?);
         self.allow_more_time(world, &mut outcomes);
         Ok(outcomes)
     }
@@ -140,7 +135,17 @@ impl Run {
             has_crash: crashes_in_events || in_order(&plan).iter().any(|(_, it)| is_crash(it)),
             has_faults: !plan.is_empty() || crashes_in_events || self.disturbs_network(),
             is_calm: *calm,
-            is_retimed: false,
+            ..Circumstances::default()
+        })
+    }
+
+    /// Like [`Run::circumstances`], with the assumptions of the model that the run violates.
+    #[doc(hidden)]
+    pub fn circumstances_in_model(&self, scenario: &Scenario) -> Result<Circumstances, String> {
+        Ok(Circumstances {
+            against_safety: self.excuse(scenario, Kind::Safety)?,
+            against_liveness: self.excuse(scenario, Kind::Liveness)?,
+            ..self.circumstances(scenario)?
         })
     }
 
@@ -154,6 +159,34 @@ impl Run {
 }
 
 impl Scenario {
+    /// Returns the outcome of each guarantee in a world that has played a run. Liveness is left out unless that `is_over`.
+    #[doc(hidden)]
+    pub fn verdict(
+        &self,
+        world: &mut dyn AnyWorld,
+        is_over: bool,
+        mut circumstances: Circumstances,
+    ) -> Outcomes {
+        // A planned crash may never strike.
+        if let Some(trace) = world.simulator().and_then(|it| it.trace.as_ref()) {
+            circumstances.has_crash =
+                trace.records.iter().any(|it| matches!(it.what, What::Crash { .. }));
+        }
+        let mut outcomes = world.outcomes(is_over);
+        for (guarantee, outcome) in &mut outcomes {
+            if let Some(reason) = self.excuse(guarantee, circumstances) {
+                *outcome = Outcome::Excused(reason);
+            }
+        }
+        outcomes
+    }
+
+    /// Returns the reason why a guarantee of this scenario does not apply to a run.
+    #[doc(hidden)]
+    pub fn excuse(&self, guarantee: &Guarantee, run: Circumstances) -> Option<&'static str> {
+        run.excuse(guarantee.kind, self.premise(guarantee.name))
+    }
+
     /// Returns the premise of the guarantee with this name.
     pub fn premise(&self, guarantee: &str) -> Option<Premise> {
         self.premises.iter().find(|(name, _)| *name == guarantee).map(|(_, premise)| *premise)

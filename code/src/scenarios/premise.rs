@@ -1,4 +1,6 @@
-//! What a single guarantee assumes of a run, beyond the model of its nodes.
+//! What a single guarantee assumes of a run, and whether a run obliges the nodes to keep it.
+
+use properties::Kind;
 
 /// A condition under which a guarantee has to hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +20,7 @@ pub enum Premise {
     UsualTiming,
 }
 
-/// The facts about a run on which premises depend.
+/// The facts about a run that decide which guarantees apply to it.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct Circumstances {
@@ -32,6 +34,24 @@ pub struct Circumstances {
     pub is_calm: bool,
     /// Whether a reader has changed its timing.
     pub is_retimed: bool,
+    /// The assumption of the model that safety needs and the run violates. A search may be asked to go beyond the model,
+    /// and then leaves this out.
+    pub against_safety: Option<&'static str>,
+    /// The same for liveness.
+    pub against_liveness: Option<&'static str>,
+}
+
+impl Circumstances {
+    /// Returns the reason why a guarantee of this kind and with this premise does not apply, as a clause that follows
+    /// "because". No judge excuses a run in any other way.
+    pub fn excuse(self, kind: Kind, premise: Option<Premise>) -> Option<&'static str> {
+        let of_model =
+            if kind == Kind::Safety { self.against_safety } else { self.against_liveness };
+        match premise {
+            Some(premise) if of_model.is_none() => premise.unmet_in(self),
+            _ => of_model,
+        }
+    }
 }
 
 impl Premise {

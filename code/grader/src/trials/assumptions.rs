@@ -5,9 +5,10 @@ use distsys::spec::Kind;
 
 /// Returns the reason why guarantees of this kind do not apply to the run, if they do not.
 pub fn excuse(scenario: &Scenario, run: &Run, kind: Kind) -> Result<Option<&'static str>, String> {
+    let circumstances = run.circumstances_in_model(scenario)?;
     // Only the course's designs are known to make progress with timers that are all alike.
-    let of_timers = Premise::FairTimers.unmet_in(run.circumstances(scenario)?);
-    Ok(run.excuse(scenario, kind)?.or(of_timers.filter(|_| kind == Kind::Liveness)))
+    let premise = (kind == Kind::Liveness).then_some(Premise::FairTimers);
+    Ok(circumstances.excuse(kind, premise))
 }
 
 #[cfg(test)]

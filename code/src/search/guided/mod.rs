@@ -272,8 +272,12 @@ impl<'a> Guided<'a> {
             return Ok(None);
         }
         self.spent.all += world.moves().len() as u64;
-        match catch_unwind(AssertUnwindSafe(|| run.permanently_broken(self.scenario))) {
-            Ok(broken) => Ok(broken?.into_iter().any(is_wanted).then_some(run)),
+        let replay = || run.judge_under(self.scenario, run.circumstances(self.scenario)?);
+        match catch_unwind(AssertUnwindSafe(replay)) {
+            Ok(outcomes) => {
+                let mut broken = outcomes?.into_iter().filter(|(_, outcome)| outcome.is_broken());
+                Ok(broken.any(|(guarantee, _)| is_wanted(guarantee.name)).then_some(run))
+            }
             Err(_) => Ok(Some(run)),
         }
     }

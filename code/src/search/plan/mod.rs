@@ -370,7 +370,7 @@ impl<'a> Search<'a> {
         let found =
             guided.search_aloud(events, &mut |run| on_run.iter_mut().for_each(|it| it(run)));
         self.tried = std::mem::take(&mut self.tried).merge(guided.tried);
-        Ok(found?.filter(|run| !self.is_excused(run)))
+        found
     }
 
     /// Lets the search in rounds play this many events.
@@ -383,18 +383,7 @@ impl<'a> Search<'a> {
         }
         let found = rounds.search(events);
         self.reordered += rounds.runs;
-        Ok(found?.filter(|run| !self.is_excused(run)))
-    }
-
-    /// Returns whether premises excuse all that a run breaks. The aimed searches know nothing of them.
-    fn is_excused(&self, run: &Run) -> bool {
-        let is_excused = || {
-            let (broken, circumstances) =
-                (run.broken(self.scenario).ok()?, run.circumstances(self.scenario).ok()?);
-            let is_unmet = |name: &&str| self.scenario.unmet_premise(name, circumstances).is_some();
-            Some(!broken.is_empty() && broken.iter().all(is_unmet))
-        };
-        catch_unwind(AssertUnwindSafe(is_excused)).is_ok_and(|it| it == Some(true))
+        found
     }
 
     /// Returns the wanted guarantees for an aimed search, which always brings faults.

@@ -220,10 +220,12 @@ impl<'a> Rounds<'a> {
         let end = catch_unwind(AssertUnwindSafe(|| run.finish(&mut *replay)));
         self.events += replay.moves().len() as u64;
         let has_failed = branch.execution.has_failed && !matches!(end, Ok(Ok(())));
-        if has_failed || broken.iter().any(|(it, _)| replay.breaks(it.name, false).is_some()) {
-            return Ok(Some(run));
-        }
-        Ok(None)
+        let outcomes =
+            self.scenario.verdict(&mut *replay, false, run.circumstances(self.scenario)?);
+        let is_confirmed = outcomes.iter().any(|(guarantee, outcome)| {
+            outcome.is_broken() && broken.iter().any(|(suspected, _)| suspected == guarantee)
+        });
+        Ok((has_failed || is_confirmed).then_some(run))
     }
 }
 

@@ -202,8 +202,9 @@ fn is_small(run: &Run) -> bool {
 
 /// Returns whether a run meets the premise of the guarantee. Shrinking makes every run calm, so timers need not be fair.
 fn is_obliged(scenario: &Scenario, run: &Run, guarantee: &str) -> bool {
-    run.circumstances(scenario).is_ok_and(|mut it| {
-        it.is_calm = false;
-        scenario.unmet_premise(guarantee, it).is_none()
+    let promise = scenario.promises.iter().find(|promise| promise.name == guarantee);
+    run.circumstances(scenario).is_ok_and(|mut circumstances| {
+        circumstances.is_calm = false;
+        promise.is_none_or(|promise| scenario.excuse(promise, circumstances).is_none())
     })
 }

@@ -41,13 +41,13 @@ impl Assumptions {
         let of_time =
             (is_retimed && is_synchronous).then_some("the algorithm assumes a bound on delays");
         let lasting = if state.is_directed() { lasting_fault(&faults) } else { None };
-        let safety = run.excuse(scenario, Kind::Safety)?.or(of_time);
-        let liveness = safety.or(lasting).or(run.excuse(scenario, Kind::Liveness)?);
+        let in_model = run.circumstances_in_model(scenario)?;
+        let safety = in_model.excuse(Kind::Safety, None).or(of_time);
+        let liveness = safety.or(lasting).or(in_model.excuse(Kind::Liveness, None));
         let mut timing = Circumstances::default();
         timing.is_retimed = is_retimed || is_abridged;
-        let names = scenario.promises.iter().map(|it| it.name);
-        let ruled_out =
-            names.filter(|name| scenario.unmet_premise(name, timing).is_some()).collect();
+        let excused = scenario.promises.iter().filter(|it| scenario.excuse(it, timing).is_some());
+        let ruled_out = excused.map(|guarantee| guarantee.name).collect();
         Ok(Assumptions { safety, liveness, ruled_out })
     }
 
