@@ -6,6 +6,7 @@ use contract::node::{NodeId, Time};
 use contract::service::{Broadcast, Deliver};
 use simulator::trace::{Terms, Trace, What};
 use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// Facts about a run that the properties of broadcasts need.
 #[derive(Debug)]
@@ -14,6 +15,8 @@ pub(crate) struct Broadcasts<M> {
     pub(crate) sent: Vec<Sent<M>>,
     /// Steps of each node, in order.
     pub(crate) nodes: BTreeMap<NodeId, Vec<BroadcastEvent<M>>>,
+    /// The numbers of the broadcasts by their fingerprints. Without it, a check of a thousand messages would take seconds.
+    alike: BTreeMap<u64, Vec<usize>>,
     crashed: Vec<NodeId>,
     paused: Vec<NodeId>,
 }
@@ -25,6 +28,8 @@ pub(crate) struct Sent<M> {
     pub(crate) at: Time,
     pub(crate) by: NodeId,
     pub(crate) msg: M,
+    /// The nodes that have delivered it, each with the record of that.
+    deliveries: Vec<(NodeId, u64)>,
 }
 
 /// Request or indication at the application of a node.
@@ -48,6 +53,12 @@ pub(crate) struct Delivered<M> {
     pub(crate) sent: Option<usize>,
 }
 
+fn fingerprint(msg: &impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    msg.hash(&mut hasher);
+    hasher.finish()
+}
+
 impl<M: Value> Broadcasts<M> {
     pub(crate) fn of<V>(trace: &Trace<V>) -> Self
     where
@@ -56,6 +67,7 @@ impl<M: Value> Broadcasts<M> {
         let mut view = Broadcasts {
             sent: Vec::new(),
             nodes: BTreeMap::new(),
+            alike: BTreeMap::new(),
             crashed: Vec::new(),
             paused: Vec::new(),
         };
@@ -67,10 +79,15 @@ impl<M: Value> Broadcasts<M> {
             match &record.what {
                 What::Request { request: Broadcast { msg }, .. } => {
                     view.step(by, BroadcastEvent::Broadcast(view.sent.len()));
-                    view.sent.push(Sent { record: index, at, by, msg: msg.clone() });
+                    view.alike.entry(fingerprint(msg)).or_default().push(view.sent.len());
+                    let (msg, deliveries) = (msg.clone(), Vec::new());
+                    view.sent.push(Sent { record: index, at, by, msg, deliveries });
                 }
                 What::Deliver { indication: Deliver { from, msg } } => {
                     let sent = view.which(by, *from, msg);
+                    if let Some(number) = sent {
+                        view.sent[number].deliveries.push((by, index));
+                    }
                     let (from, msg) = (*from, msg.clone());
                     let delivered = Delivered { record: index, at, from, msg, sent };
                     view.step(by, BroadcastEvent::Deliver(delivered));
@@ -90,9 +107,11 @@ impl<M: Value> Broadcasts<M> {
 
     /// Returns the broadcast to which the next delivery of this message at `node` belongs.
     fn which(&self, node: NodeId, from: NodeId, msg: &M) -> Option<usize> {
-        let before = self.delivered(node).filter(|it| it.from == from && it.msg == *msg).count();
-        let alike = (0..).zip(&self.sent).filter(|(_, sent)| sent.by == from && sent.msg == *msg);
-        alike.map(|(number, _)| number).nth(before)
+        let is_next = |&number: &usize| {
+            let sent = &self.sent[number];
+            sent.by == from && sent.msg == *msg && !self.has(node, number)
+        };
+        self.alike.get(&fingerprint(msg))?.iter().copied().find(is_next)
     }
 
     /// Returns the deliveries of the node, in order.
@@ -108,7 +127,11 @@ impl<M: Value> Broadcasts<M> {
     }
     /// Returns whether the node delivered this broadcast.
     pub(crate) fn has(&self, node: NodeId, sent: usize) -> bool {
-        self.delivered(node).any(|delivered| delivered.sent == Some(sent))
+        self.delivery(node, sent).is_some()
+    }
+    /// Returns the record in which the node delivers the broadcast with this number.
+    pub(crate) fn delivery(&self, node: NodeId, sent: usize) -> Option<u64> {
+        self.sent[sent].deliveries.iter().find(|(at, _)| *at == node).map(|(_, record)| *record)
     }
     /// Returns the nodes that never crash and are not paused at the end.
     pub(crate) fn correct(&self) -> impl Iterator<Item = NodeId> {

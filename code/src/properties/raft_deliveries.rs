@@ -93,8 +93,12 @@ where
 }
 
 /// Checks that these nodes have delivered every message that another node has delivered, or whose sender
-/// has not crashed since, unless a crash has interrupted its delivery.
-pub(crate) fn all_delivered<V, M: Value>(trace: &Trace<V>, nodes: &[NodeId]) -> Verdict
+/// has not crashed since, unless a crash has interrupted its delivery. Only those count that are `is_committed`.
+pub(crate) fn all_delivered<V, M: Value>(
+    trace: &Trace<V>,
+    nodes: &[NodeId],
+    is_committed: &dyn Fn(&M) -> bool,
+) -> Verdict
 where
     V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
 {
@@ -106,7 +110,7 @@ where
             let is_alive =
                 nodes.contains(&sent.by) && !crashes.between(sent.by, sent.record, u64::MAX);
             let is_known = || view.nodes.keys().any(|other| view.has(*other, number));
-            if delivered.is_some() || !(is_alive || is_known()) {
+            if delivered.is_some() || !(is_alive || is_known()) || !is_committed(&sent.msg) {
                 continue;
             }
             if may_miss == 0 {

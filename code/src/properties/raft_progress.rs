@@ -18,7 +18,7 @@ const AT_ONCE: Time = 100 * MILLIS;
 
 /// Progress: if a majority is up at the end, one of these nodes leads. Its log contains every
 /// message that was broadcast by a node that has not crashed since. If the log ends with an entry of the
-/// leader's own term, all of it is committed and delivered at every node that is up.
+/// leader's own term, all of it is committed. What it has committed is delivered at every node that is up.
 ///
 /// It excuses a run that ends without a majority. It excuses entries of earlier terms that the leader
 /// has not committed, because it may commit them only together with a new one. It also excuses a
@@ -65,7 +65,11 @@ where
             return Err(Violation { explanation, records: vec![state.record] });
         }
     }
-    if is_due { all_delivered(trace, &end.up().collect::<Vec<_>>()) } else { Ok(()) }
+    let is_committed = |msg: &M| {
+        let text = format!("{msg:?}");
+        is_due || due.iter().any(|entry| entry.message == text)
+    };
+    all_delivered(trace, &end.up().collect::<Vec<_>>(), &is_committed)
 }
 
 /// No needless election: a candidate that hears from the leader of its term becomes a follower. It

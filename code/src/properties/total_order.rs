@@ -17,8 +17,7 @@ where
 {
     let view = Broadcasts::of(trace);
     for (one, other) in pairs(&view) {
-        let place =
-            |number| view.delivered(other).find(|it| it.sent == Some(number)).map(|it| it.record);
+        let place = |number| view.delivery(other, number);
         let mut last: Option<(u64, &Delivered<M>)> = None;
         // For the messages that both nodes deliver, in the order of `one`: their records at
         // `other` must increase.
