@@ -199,7 +199,7 @@ fn workload(_nodes: u32) -> Workload<Save> {
     vec![(MILLIS, a, Save("x")), (70 * MILLIS, b, Save("y")), (110 * MILLIS, a, Save("x"))]
 }
 
-const FAULTS: &str = "loss=10% duplicate=10% late-duplicate=20% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm";
+const FAULTS: &str = "loss=10% duplicate=10% late-duplicate=20% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm clock-steps=2 clock-step=100ms";
 
 fn algorithm() -> Algorithm<Save, Report> {
     Algorithm::new("Leases with fencing tokens", |n| Node::default().over(network(n)), workload)

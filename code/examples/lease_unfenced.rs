@@ -153,7 +153,7 @@ fn algorithm() -> Algorithm<Save, Report> {
     Algorithm::new("Leases without fencing", |n| Node::default().over(network(n)), workload)
         .names(&["A", "B", "lock", "store"])
         .further_faults(
-            "loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm",
+            "loss=10% duplicate=10% reorder=40% pauses=1 crashes=1 clock-drift=100000ppm clock-steps=2 clock-step=100ms",
         )
         .any_of(|_| vec![(NodeId(0), Save("old")), (NodeId(1), Save("new"))])
         .safety("a worker relies on its lease only until the next is granted", one_holder_at_a_time)

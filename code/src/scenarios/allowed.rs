@@ -16,6 +16,10 @@ impl Scenario {
     pub fn allowed_in(&self, run: &Run) -> Allowed {
         let mut allowed = self.setting.allowed(Allowed::by(self.model));
         allowed.is_adversarial = run.parameters.get(drawn::ADVERSARIAL) == Some(&1);
+        // The projects' READMEs promise nothing about the speed of timers.
+        if self.is_for_any_design {
+            allowed.drift_ppm = 0;
+        }
         // The fixed workloads of the course rely on their times.
         if !run.parameters.contains_key(drawn::SEED) && self.setting.named.is_none() {
             allowed.widens_gaps_from = None;
@@ -40,6 +44,9 @@ impl Scenario {
     }
 
     pub(crate) fn workload(&self, parameters: &Parameters) -> Result<Workload<Erased>, String> {
+        if let Some(workload) = drawn::sized::workload(self, parameters) {
+            return workload;
+        }
         match &self.drawn {
             Some(drawn) if parameters.0.contains_key(drawn::SEED) => drawn(parameters),
             _ => (self.requests)(parameters),

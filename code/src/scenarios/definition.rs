@@ -80,6 +80,9 @@ impl Setting {
     /// Returns the faults of a model that the generator may add to a drawn workload.
     pub fn allowed(&self, mut of_model: Allowed) -> Allowed {
         of_model.widens_gaps_from = Some(SHORTEST_GAP);
+        if let Some(named) = &self.named {
+            of_model.clock_steps |= named.menu.clocks.steps > 0;
+        }
         (self.allows)(&mut of_model);
         of_model
     }

@@ -1,5 +1,6 @@
 //! The verdict on a guarantee in a run, and the reasons that excuse a run.
 
+use crate::waiting::Waiting;
 use crate::{AnyWorld, Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
 use contract::model::Links;
 use properties::{Kind, Verdict, Violation};
@@ -104,11 +105,20 @@ impl Run {
     pub(crate) fn allow_more_time(&self, world: &mut dyn AnyWorld, outcomes: &mut Outcomes) {
         let mut broken: Vec<_> = outcomes.iter_mut().filter(|(_, it)| it.is_broken()).collect();
         let is_late = !broken.is_empty() && broken.iter().all(|(it, _)| it.kind == Kind::Liveness);
-        if is_late && self.prolong(world).is_ok() {
-            for (guarantee, outcome) in &mut broken {
-                if world.breaks(guarantee.name, true).is_none() {
+        if !is_late || self.prolong(world).is_err() {
+            return;
+        }
+        let mut waiting = Waiting::begin(world);
+        loop {
+            broken.retain_mut(|(guarantee, outcome)| {
+                let is_broken = world.breaks(guarantee.name, true).is_some();
+                if !is_broken {
                     *outcome = Outcome::Holds;
                 }
+                is_broken
+            });
+            if broken.is_empty() || !waiting.outlast_slow_timers(world) {
+                return;
             }
         }
     }

@@ -112,6 +112,7 @@ pub mod transactions;
 pub mod true_time;
 mod validate;
 mod verdicts;
+mod waiting;
 #[cfg(any(feature = "quorum", feature = "spanner"))]
 mod workloads;
 mod world;
@@ -140,6 +141,8 @@ pub use parameters::{Parameter, Parameters};
 pub use premise::{Circumstances, Premise};
 pub use run::{GENERATED, Heal, Report, Run, VERSION, WITH_LATE_TIMERS};
 pub use seeds::{search, with_either_end};
+#[doc(hidden)]
+pub use waiting::SLOW;
 use world::erased;
 pub use world::{AnyWorld, Further, Judge};
 
@@ -327,7 +330,7 @@ impl Scenario {
         let is_of_drawn = |name: &str| self.drawn.is_some() && drawn::PARAMETERS.contains(&name);
         let mut values = BTreeMap::new();
         for (name, value) in given {
-            if is_of_drawn(name) || name == plain::PLAIN {
+            if is_of_drawn(name) || [plain::PLAIN, drawn::BACKLOG].contains(&name.as_str()) {
                 values.insert(name.clone(), *value);
             } else if self.parameters.iter().all(|p| p.name != name) {
                 return Err(format!("{} has no parameter {name:?}; it has {}", self.name, names()));

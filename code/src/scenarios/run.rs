@@ -264,7 +264,7 @@ impl Run {
     }
 
     /// Like [`broken`](Run::broken), but tolerates unlucky runs: if only liveness is violated, the
-    /// run goes on for twice its patience and is checked again.
+    /// run goes on for twice its patience, and for as long as a timer of up to an hour may still help.
     pub fn permanently_broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
         let mut world = scenario.open(self)?;
         let over = self.finish(&mut *world).is_ok();

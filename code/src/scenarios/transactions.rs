@@ -35,6 +35,7 @@ where
     M: Value,
 {
     scenario(definitions::commit_wait().called(name).owing_only(guarantees()), upper)
+        .allowing(|_| {})
 }
 
 /// Like [`commit_wait`], and also checks that a transaction waits neither for a snapshot of the future, nor for a node
@@ -45,6 +46,7 @@ where
     M: Value,
 {
     scenario(definitions::commit_wait().called(name).owing_only(strict_guarantees()), upper)
+        .allowing(|_| {})
 }
 
 /// Like [`commit_wait`], and also checks that no transaction aborts without a reason.

@@ -25,6 +25,7 @@ mod par;
 mod plan;
 mod rng;
 mod rounds;
+mod scaled;
 mod smallest;
 mod sweep;
 mod systematic;
@@ -39,6 +40,8 @@ pub use guided::{Guided, Tried};
 pub use par::search_in_parallel;
 pub use plan::{Budget, Method, Search, short_runs};
 pub use rounds::Rounds;
+#[doc(hidden)]
+pub use scaled::{LARGE, Rule};
 pub use smallest::{Smallest, shrink, shrink_beside, smallest};
 pub use sweep::Sweep;
 pub use systematic::{Change, RunChange, Systematic, Variation, Variations, crash_points};

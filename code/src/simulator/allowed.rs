@@ -30,6 +30,8 @@ pub struct Allowed {
     pub recovery: bool,
     /// A time of day may jump. Models say nothing about clocks, so this is off unless a scenario turns it on.
     pub clock_steps: bool,
+    /// Timers may run this much too fast, in parts per million, although no clock leaves its uncertainty.
+    pub drift_ppm: u32,
     /// A gap between two requests may be widened if it is at least this long. Guarantees may rely on the times of a
     /// workload, so this is `None` unless the workload is made for it.
     pub widens_gaps_from: Option<Time>,
@@ -54,6 +56,7 @@ impl Allowed {
             crashes_within_events: true,
             recovery: !matches!(model.nodes, Nodes::CrashStop),
             clock_steps: false,
+            drift_ppm: 0,
             widens_gaps_from: None,
             is_adversarial: false,
         }

@@ -125,21 +125,26 @@ pub fn in_order(faults: &[(Time, Fault)]) -> Vec<(Time, &Fault)> {
 /// Returns whether no time of day is set further off than its node assumes. Nodes that assume no
 /// limit are ignored, and so is drift.
 pub fn keeps_clocks(faults: &[(Time, Fault)]) -> bool {
-    let mut clocks: BTreeMap<NodeId, (Time, Time)> = BTreeMap::new();
+    let mut clocks = BTreeMap::new();
     for (_, fault) in in_order(faults) {
-        match fault {
+        let clock = match *fault {
             Fault::Clock(node, clock) => {
-                clocks.insert(*node, (clock.uncertainty, clock.offset.unsigned_abs()));
+                let known = clocks.entry(node).or_insert(clock);
+                *known = clock;
+                known
             }
             Fault::Step(node, ahead) => {
-                if let Some((_, off)) = clocks.get_mut(node) {
-                    *off = off.saturating_add(ahead.unsigned_abs());
-                }
+                let Some(clock) = clocks.get_mut(&node) else { continue };
+                clock.offset = clock.offset.saturating_add(ahead);
+                clock
             }
-            _ => {}
+            _ => continue,
+        };
+        if clock.uncertainty > 0 && clock.offset.unsigned_abs() > clock.uncertainty {
+            return false;
         }
     }
-    clocks.values().all(|(uncertainty, off)| *uncertainty == 0 || off <= uncertainty)
+    true
 }
 
 /// Returns whether no node pauses or lags longer than this timing model allows.

@@ -109,7 +109,7 @@ pub fn most_telling<'a>(
 pub(crate) fn ending(scenario: &Scenario, run: &Run) -> Result<String, String> {
     let mut world = scenario.open(run)?;
     run.finish(&mut *world)?;
-    let (end, reason) = match run.prolong(&mut *world) {
+    let (end, reason) = match run.wait_in_vain(&mut *world) {
         Ok(end) => (end, ""),
         Err(_) => (world.now(), ", and then the run had too many events or a node failed"),
     };

@@ -24,6 +24,7 @@ pub fn commit_wait() -> Definition<Transactions> {
         .of_the_course(transactions::strict_guarantees())
         .given(Premise::NoCrash, &ENDS_WITHOUT_CRASH)
         .drawing(drawn::updates_and_snapshots)
+        .allowing(|allowed| allowed.drift_ppm = 1_000)
         .at_least(1)
 }
 

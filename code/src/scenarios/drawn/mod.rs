@@ -9,10 +9,13 @@ mod data;
 mod machines;
 mod messages;
 mod schedule;
+pub(crate) mod sized;
 
 pub use data::*;
 pub use machines::*;
 pub use messages::*;
+#[doc(hidden)]
+pub use sized::{BACKLOG, COLLISIONS, REPEATS, TIES, has_backlog, has_collisions, lagging};
 
 use contract::layer::{MICROS, MILLIS, NodeId, Time};
 use contract::random::{Purpose, below, draws};
@@ -28,7 +31,7 @@ pub const SEED: &str = "drawn";
 pub const ADVERSARIAL: &str = "adversarial";
 
 /// The parameters that every scenario with a drawn workload accepts.
-pub const PARAMETERS: [&str; 3] = [SEED, ADVERSARIAL, crate::plain::PLAIN];
+pub const PARAMETERS: [&str; 5] = [SEED, ADVERSARIAL, crate::plain::PLAIN, COLLISIONS, BACKLOG];
 
 /// The generator keeps requests together that are closer than this.
 pub const SHORTEST_GAP: Time = 10 * MICROS;

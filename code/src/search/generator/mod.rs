@@ -13,7 +13,9 @@ mod runs;
 mod strikes;
 mod temper;
 
+pub(crate) use runs::without_faults;
 pub use runs::{adversarial_workload, drawn_run, drawn_workload, with_drawn_faults};
+pub(crate) use temper::bound;
 
 use crate::rng::Rng;
 use adversary::Adversary;
@@ -25,6 +27,9 @@ use simulator::{Allowed, EventId, Fault, Node, PacketId, Record, What, World};
 use temper::Temper;
 
 const HOUR: Time = 3_600 * SECONDS;
+
+/// A workload has so long a gap only to let the nodes settle.
+const SETTLING: Time = 30 * SECONDS;
 
 /// The nodes count as being at work for this many records after a request, a store, an indication or a repair.
 const AT_WORK: usize = 40;
@@ -220,6 +225,25 @@ impl<N: Node> Generator<N> {
                 || self.rng.below(6) < self.temper.sloth)
         {
             self.widening = self.span();
+        }
+        if may_widen && matches!(gap, Some(SETTLING..)) {
+            self.widening = self.widening.max(self.time_for_slow_timers());
+        }
+    }
+
+    /// Returns the time in which slow timers expire often enough for the nodes to settle. If faster ones would make that
+    /// a long run, only some runs get it.
+    fn time_for_slow_timers(&mut self) -> Time {
+        let (mut shortest, mut longest) = (Time::MAX, 0);
+        for &timeout in &self.seen.timeouts {
+            (shortest, longest) = (shortest.min(timeout), longest.max(timeout));
+        }
+        // Each is known only as the next power of two.
+        let is_slow = longest > scenarios::SLOW.next_power_of_two();
+        if is_slow && self.rng.one_in(1 + longest / shortest / 8) {
+            (16 * longest).min(4 * HOUR)
+        } else {
+            0
         }
     }
 

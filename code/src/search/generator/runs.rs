@@ -102,7 +102,12 @@ fn simulator(world: &mut dyn AnyWorld) -> Result<&mut World<Erased>, String> {
     world.simulator().ok_or_else(|| "the generator needs a world with a simulator".to_string())
 }
 
-fn without_faults(scenario: &Scenario, run: &Run, allowed: Allowed) -> Result<Run, String> {
+/// Returns a run with what [`with_drawn_faults`] keeps.
+pub(crate) fn without_faults(
+    scenario: &Scenario,
+    run: &Run,
+    allowed: Allowed,
+) -> Result<Run, String> {
     let nodes = scenario.parameters(&run.parameters)?.nodes();
     let (mut kept, mut absent) = (run.plan(nodes), run.script.absent.clone());
     kept.retain(|it| matches!(it.1, Fault::Clock(node, _) | Fault::Step(node, _) | Fault::Betray(node) if node.0 < nodes));

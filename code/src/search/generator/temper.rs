@@ -168,7 +168,7 @@ fn strikes(rng: &mut Rng, is_long: bool) -> u64 {
     if is_long { 1 + rng.below(3) } else { (1 << rng.below(6)) - 1 }
 }
 
-fn bound(synchrony: Synchrony) -> Time {
+pub(crate) fn bound(synchrony: Synchrony) -> Time {
     match synchrony {
         Synchrony::Synchronous { bound } | Synchrony::PartiallySynchronous { bound, .. } => bound,
         Synchrony::Asynchronous => BOUND,

@@ -5,7 +5,7 @@ mod targets;
 pub use targets::short_runs;
 
 use crate::generator::{adversarial_workload, drawn_workload, with_drawn_faults};
-use crate::{Guided, Rounds, Systematic, Tried};
+use crate::{Guided, Rounds, Rule, Systematic, Tried};
 use contract::model::Timing;
 use properties::Kind;
 use scenarios::{Guarantee, Premise, Run, Scenario};
@@ -61,11 +61,13 @@ pub enum Method {
     Generator,
     /// The fault generator, with [adversarial](scenarios::drawn::ADVERSARIAL) requests.
     Adversary,
+    /// Runs that take their times and their sizes from the program.
+    Scaled,
 }
 
 impl Method {
     /// All methods, in the order in which [`Search::run`] tries them.
-    pub const ALL: [Method; 7] = [
+    pub const ALL: [Method; 8] = [
         Method::Seeds,
         Method::Changes,
         Method::Timely,
@@ -73,6 +75,7 @@ impl Method {
         Method::Guided,
         Method::Generator,
         Method::Adversary,
+        Method::Scaled,
     ];
 
     /// Describes its runs.
@@ -85,12 +88,18 @@ impl Method {
             Method::Guided => "runs with aimed faults of any length",
             Method::Generator => "runs with faults that the generator draws",
             Method::Adversary => "runs whose requests meet timers, restarts and outages",
+            Method::Scaled => {
+                "runs that outlast each timer, lose each set of nodes, or leave one far behind"
+            }
         }
     }
 }
 
 /// The run that goes wrong, if a search has found one. The error says that a run does not fit the scenario.
 type Found = Result<Option<Run>, String>;
+
+/// Makes a run. It passes each version to its argument before it plays that.
+type Draw<'a> = &'a dyn Fn(&mut dyn FnMut(&dyn Fn() -> Run)) -> Result<Run, String>;
 
 /// A search for a run that goes wrong: one that breaks a guarantee whose premise it meets, or in which a node panics. The
 /// same seed gives the same runs. [`smallest`](crate::smallest()) shrinks what it finds.
@@ -233,6 +242,7 @@ impl<'a> Search<'a> {
                     if is_done { Ok(None) } else { search.draw_adversarial([seed]) }
                 })
             }
+            Method::Scaled => self.scale(runs),
         }
     }
 
@@ -310,41 +320,63 @@ impl<'a> Search<'a> {
     /// Like [`Search::draw`], with adversarial requests.
     pub fn draw_adversarial(&mut self, seeds: impl IntoIterator<Item = u64>) -> Found {
         self.first_of(seeds, |search, seed| {
-            let runs = match &search.targets.drawing {
-                Drawing::FromHunts(hunts) => hunts,
-                Drawing::Around { run, .. } if search.scenario.setting().named.is_some() => {
-                    std::slice::from_ref(&**run)
-                }
-                // A run of the course's scenario that is given by hand keeps its workload.
-                Drawing::Around { .. } | Drawing::Never => return Ok(None),
-            };
+            let Some(runs) = search.free_bases() else { return Ok(None) };
             search.judge_with_drawn_faults(&adversarial_workload(search.scenario, runs, seed), true)
         })
     }
 
-    fn judge_with_drawn_faults(&mut self, run: &Run, is_adversarial: bool) -> Found {
-        let mut allowed = self.scenario.allowed_in(run);
-        allowed.is_adversarial = is_adversarial;
-        let keeps_to_menu =
-            matches!(self.targets.drawing, Drawing::Around { keeps_to_menu: true, .. });
-        if keeps_to_menu {
-            allowed = allowed.within(&run.faults);
+    /// Returns the runs whose workloads may be replaced. A run of the course's scenario that is given by hand keeps its own.
+    fn free_bases(&self) -> Option<&[Run]> {
+        match &self.targets.drawing {
+            Drawing::FromHunts(hunts) => Some(hunts),
+            Drawing::Around { run, .. } if self.scenario.setting().named.is_some() => {
+                Some(std::slice::from_ref(&**run))
+            }
+            Drawing::Around { .. } | Drawing::Never => None,
         }
-        let run = self.drawn_up_to_a_panic(run, allowed.for_seed(run.seed))?;
-        // The generator keeps neither the rates nor the times of a menu, and progress may rely on these.
-        self.judge(run, |it| !keeps_to_menu || it.kind == Kind::Safety)
     }
 
-    /// Draws a run. If a node panics meanwhile, returns the run so far, which panics again when it is played.
-    fn drawn_up_to_a_panic(&mut self, run: &Run, allowed: Allowed) -> Result<Run, String> {
-        let (scenario, on_run) = (self.scenario, &mut self.on_run);
-        let mut report = |so_far: &dyn Fn() -> Run| on_run.iter_mut().for_each(|it| it(&so_far()));
-        let draw = AssertUnwindSafe(|| with_drawn_faults(scenario, run, allowed, &mut report));
-        catch_unwind(draw).unwrap_or_else(|_| {
-            let mut last = run.clone();
-            let again = || with_drawn_faults(scenario, run, allowed, &mut |so_far| last = so_far());
-            catch_unwind(AssertUnwindSafe(again)).unwrap_or(Ok(last))
+    /// Plays the runs of each [`Rule`], in proportion to this number of the generator's runs.
+    fn scale(&mut self, runs: u64) -> Found {
+        let Some(bases) = self.free_bases().map(<[Run]>::to_vec) else { return Ok(None) };
+        let (scenario, keeps_to_menu) = (self.scenario, self.keeps_to_menu());
+        let allow = |run: &Run| allowed_in(scenario, run, keeps_to_menu);
+        let allowed = allow(bases.first().unwrap_or(&Run::new(scenario, 0)));
+        self.first_of(Rule::ALL, |search, rule| {
+            let usual = Budget::USUAL.events / EVENTS_PER_RUN;
+            let count = rule.runs(scenario, allowed) * runs / usual;
+            search.first_of(search.seeds_of_generator(count), |search, number| {
+                search.judge_drawn(&|report| {
+                    rule.run((scenario, &bases), number, &allow, &mut |run| report(&|| run.clone()))
+                })
+            })
         })
+    }
+
+    fn keeps_to_menu(&self) -> bool {
+        matches!(self.targets.drawing, Drawing::Around { keeps_to_menu: true, .. })
+    }
+
+    fn judge_with_drawn_faults(&mut self, run: &Run, is_adversarial: bool) -> Found {
+        let scenario = self.scenario;
+        let mut allowed = allowed_in(scenario, run, self.keeps_to_menu()).for_seed(run.seed);
+        allowed.is_adversarial = is_adversarial;
+        self.judge_drawn(&|report| with_drawn_faults(scenario, run, allowed, report))
+    }
+
+    /// Draws a run, and judges it. If a node panics meanwhile, judges the run so far, which panics again.
+    fn judge_drawn(&mut self, draw: Draw) -> Found {
+        let on_run = &mut self.on_run;
+        let mut report = |so_far: &dyn Fn() -> Run| on_run.iter_mut().for_each(|it| it(&so_far()));
+        let run = catch_unwind(AssertUnwindSafe(|| draw(&mut report))).unwrap_or_else(|_| {
+            let mut last = None;
+            let again =
+                catch_unwind(AssertUnwindSafe(|| draw(&mut |so_far| last = Some(so_far()))));
+            again.unwrap_or_else(|_| last.ok_or_else(|| "a run cannot be drawn".to_owned()))
+        })?;
+        // Such a run keeps neither the rates nor the times of a menu, and progress may rely on these.
+        let keeps_to_menu = self.keeps_to_menu();
+        self.judge(run, |it| !keeps_to_menu || it.kind == Kind::Safety)
     }
 
     /// Lets the guided search play this many events.
@@ -436,4 +468,10 @@ impl<'a> Search<'a> {
         }
         Ok(None)
     }
+}
+
+/// Returns the faults that a run may get: those of the model, or only the kinds that its menu has.
+fn allowed_in(scenario: &Scenario, run: &Run, keeps_to_menu: bool) -> Allowed {
+    let allowed = scenario.allowed_in(run);
+    if keeps_to_menu { allowed.within(&run.faults) } else { allowed }
 }

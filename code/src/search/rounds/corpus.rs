@@ -79,7 +79,7 @@ pub(super) struct Corpus {
     /// The least depth at which each abstract state was seen, and how often it was offered there.
     seen: BTreeMap<u64, (u64, u64)>,
     /// The states by the size of their cluster and their depth, each with the number of times that it was picked.
-    levels: BTreeMap<(u32, u64), Vec<(Branch, u64)>>,
+    levels: BTreeMap<(u32, u64), Vec<(Rc<Branch>, u64)>>,
     /// The greatest depth of a state that is kept.
     pub(super) deepest: u64,
     pub(super) promises: Promises,
@@ -102,13 +102,13 @@ impl Corpus {
                 self.levels.entry((branch.summaries.len() as u32, branch.depth)).or_default();
             // The states that are found first are the simplest, so they stay.
             if level.len() < MOST_STATES {
-                level.push((branch.clone(), 0));
+                level.push((Rc::new(branch.clone()), 0));
             }
         }
     }
 
     /// Returns a state to continue from, or `None` if a new execution should begin.
-    pub(super) fn pick(&mut self, nodes: u32, rng: &mut Rng) -> Option<Branch> {
+    pub(super) fn pick(&mut self, nodes: u32, rng: &mut Rng) -> Option<Rc<Branch>> {
         if rng.one_in(20) {
             return None;
         }
@@ -120,6 +120,6 @@ impl Corpus {
             (0..8).map(|_| rng.index(level.len())).min_by_key(|&index| level[index].1)?;
         let (branch, picks) = &mut level[least_picked];
         *picks += 1;
-        Some(branch.clone())
+        Some(Rc::clone(branch))
     }
 }

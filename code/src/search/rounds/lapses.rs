@@ -1,9 +1,10 @@
-//! Compares a recovered node with the node that it was, and follows up on a difference.
+//! Compares a node that has recovered or has long been alone with the node that it was, and follows up on a difference.
 //!
-//! If a node acts on an old packet that it would have refused before its restart, it may have forgotten a promise. The
+//! If a node acts on an old packet that it would have refused before, it may have forgotten a promise. The
 //! harm shows only if both sides then finish their work: the sender of that packet, and the node that has the promise.
 
 use super::execution::Packet;
+use super::promises::Promise;
 use super::round::Round;
 use contract::layer::{Choices, Env, NodeId, Time};
 use contract::service::Deliver;
@@ -26,9 +27,35 @@ impl Round<'_> {
         })
     }
 
-    /// Lets the sender of this packet go on, and then the witness. Their groups have only its receiver in common.
-    pub(super) fn follow_up(&mut self, lapse: usize, witness: NodeId) {
-        let (execution, end) = (&self.branch.execution, self.sent());
+    /// Leaves the node of a promise alone until its timers make it store something, as a leader does when it steps down.
+    /// Follows up if it then accepts a packet that it would have refused.
+    pub(super) fn leave_alone(&mut self, Promise { node, sent, .. }: Promise) {
+        let world = &self.branch.execution.world;
+        let (Some(before), stored) = (world.node(node).cloned(), world.stable(node).clone()) else {
+            return;
+        };
+        let (mut old, now) = (self.old_packets(node, false), world.now());
+        old.retain(|&index| !changes(&before, &self.branch.execution.packets[index], now));
+        if old.is_empty() {
+            return;
+        }
+        for _ in 0..MOST_TIMEOUTS {
+            if *self.branch.execution.world.stable(node) != stored || !self.time_out(node) {
+                break;
+            }
+        }
+        let Some(lapse) = self.lapse(&before, &old) else { return };
+        let packets = &self.branch.execution.packets;
+        let mut told = packets[sent.clone()].iter().map(|packet| packet.id.to);
+        if let Some(witness) = told.find(|to| ![node, packets[lapse].id.from].contains(to)) {
+            self.follow_up(lapse, witness, sent.start);
+        }
+    }
+
+    /// Lets the sender of this packet go on, and then the witness. Their groups have only its receiver in common. Each
+    /// also gets what it has missed before the packet with the index `end`.
+    pub(super) fn follow_up(&mut self, lapse: usize, witness: NodeId, end: usize) {
+        let execution = &self.branch.execution;
         let PacketId { from: rival, to: node, .. } = execution.packets[lapse].id;
         let mut others: Vec<_> =
             execution.world.nodes().filter(|it| ![rival, node, witness].contains(it)).collect();
@@ -42,7 +69,7 @@ impl Round<'_> {
         };
         others.sort_by_key(|&it| heard(witness, it) - heard(rival, it));
         let (with_rival, with_witness) = others.split_at(others.len() / 2);
-        let mut first = end;
+        let mut first = self.sent();
         self.deliver(lapse);
         for group in
             [[&[rival, node], with_rival].concat(), [&[witness, node], with_witness].concat()]
@@ -58,6 +85,9 @@ impl Round<'_> {
         }
     }
 }
+
+/// The number of timeouts after which the search stops waiting for a store.
+const MOST_TIMEOUTS: usize = 60;
 
 /// The number of recent packets among which each side gets those that it has missed.
 const MOST_MISSED: usize = 30;

@@ -2,13 +2,14 @@
 //!
 //! It knows no algorithm, and checks only safety. `execution.rs` holds back all events, `round.rs` chooses among them,
 //! `corpus.rs` keeps new states to continue from, `promises.rs` tests whether a node stands by what it has sent,
-//! `lapses.rs` follows up on what a restart has made it forget, and `script.rs` turns an execution into an ordinary run.
+//! `gaps.rs` finds where it sends before it stores, `lapses.rs` follows up on what it has forgotten, and `script.rs` turns an execution into an ordinary run.
 //!
 //! Related: a partition for each round, as in Twins (Bano and others 2020), and testing by communication closure (Drăgoi
 //! and others 2020).
 
 mod corpus;
 mod execution;
+mod gaps;
 mod lapses;
 mod promises;
 mod round;
@@ -20,6 +21,7 @@ use contract::node::NodeId;
 use contract::random::{Purpose, draws};
 use corpus::{Branch, Corpus, SHALLOW, Summary};
 use execution::{Execution, STEP};
+use gaps::{Gap, Gaps};
 use promises::Promise;
 use round::{Odds, Round};
 use scenarios::{AnyWorld, Heal, Run, Scenario};
@@ -47,8 +49,10 @@ pub struct Rounds<'a> {
     /// Any world of the scenario, for its guarantees, and the behaviours that it has judged.
     world: Option<Box<dyn AnyWorld>>,
     judged: BTreeSet<u64>,
-    /// The number of events that went to tests of promises.
+    /// The number of events that went to tests of promises, and to nodes that were left alone.
     on_promises: u64,
+    on_waiting: u64,
+    gaps: Gaps,
     /// The number of events that it has played.
     pub events: u64,
     /// The number of runs that it has tried. Most of them share their beginning with others.
@@ -110,6 +114,8 @@ impl<'a> Rounds<'a> {
             world: None,
             judged: BTreeSet::new(),
             on_promises: 0,
+            on_waiting: 0,
+            gaps: Gaps::default(),
             events: 0,
             runs: 0,
         })
@@ -133,27 +139,67 @@ impl<'a> Rounds<'a> {
         let budget = self.events.saturating_add(events);
         while self.events < budget && !self.bases.is_empty() {
             self.corpus.deepest = (5 + self.events / EVENTS_A_DEPTH).min(16);
+            if let Some(run) = self.leave_alone()? {
+                return Ok(Some(run));
+            }
             // Tests of promises get a quarter of the events.
             let is_test = self.on_promises * 4 < self.events;
-            let (promise, mut branch) = match is_test.then(|| self.corpus.promises.pick()).flatten()
-            {
+            let (promise, start) = match is_test.then(|| self.corpus.promises.pick()).flatten() {
                 Some((promise, branch)) => (Some(promise), branch),
                 None => (None, self.next_branch()?),
             };
-            self.extend(&mut branch, promise);
-            // Judging costs more than playing. Few guarantees read anything but the behaviour, so they get only a sample.
-            let is_new = self.judged.insert(branch.execution.behaviour) || self.rng.one_in(16);
-            if (is_new || branch.execution.has_failed)
-                && let Some(run) = self.judge(branch)?
-            {
-                return Ok(Some(run));
+            let (draws, mut branch) = (self.rng.0.clone(), Branch::clone(&start));
+            let gaps = self.extend(&mut branch, promise.clone(), None);
+            let mut found = self.judge_if_new(branch)?;
+            if let (None, Some(gap)) = (&found, self.gaps.choose(&gaps)) {
+                // The same draws lead to the same event, in which the node now crashes.
+                let (later, mut branch) =
+                    (std::mem::replace(&mut self.rng.0, draws), Branch::clone(&start));
+                self.extend(&mut branch, promise, Some(gap));
+                self.rng.0 = later;
+                found = self.judge_if_new(branch)?;
+            }
+            if found.is_some() {
+                return Ok(found);
             }
         }
         Ok(None)
     }
 
+    /// Tests what timers make a node forget, if that is due. These tests come on top of the budget, and add an eighth at most.
+    fn leave_alone(&mut self) -> Result<Option<Run>, String> {
+        let is_due = self.on_waiting * 8 < self.events && self.allowed.restarts > 0;
+        let picked = is_due.then(|| self.corpus.promises.pick_contested()).flatten();
+        let Some((promise, start)) = picked else { return Ok(None) };
+        let (mut branch, allowed) = (Branch::clone(&start), self.allowed);
+        let on_run = &mut self.on_run;
+        let before_event =
+            &mut |execution: &Execution| report(on_run, execution, &start.base, allowed);
+        let rng = &mut Rng(draws(start.base.seed, Purpose::Swarm, 6, self.on_waiting));
+        let (odds, gaps) = (&Odds::draw(rng), Vec::new());
+        Round {
+            branch: &mut branch,
+            corpus: None,
+            rng,
+            odds,
+            allowed,
+            before_event,
+            gaps,
+            crash: None,
+        }
+        .leave_alone(promise);
+        self.on_waiting += 1 + (branch.execution.log.len() - start.execution.log.len()) as u64;
+        self.judge(branch)
+    }
+
+    /// Judging costs more than playing. Few guarantees read anything but the behaviour, so they get only a sample.
+    fn judge_if_new(&mut self, branch: Branch) -> Result<Option<Run>, String> {
+        let is_new = self.judged.insert(branch.execution.behaviour) || self.rng.one_in(16);
+        if is_new || branch.execution.has_failed { self.judge(branch) } else { Ok(None) }
+    }
+
     /// Returns a known state to continue from, or the beginning of a run.
-    fn next_branch(&mut self) -> Result<Branch, String> {
+    fn next_branch(&mut self) -> Result<Rc<Branch>, String> {
         // In a larger cluster or with more keys, more events have to coincide.
         let base = if self.rng.one_in(8) { self.rng.index(self.bases.len()) } else { 0 };
         let (nodes, base) = &self.bases[base];
@@ -162,30 +208,32 @@ impl<'a> Rounds<'a> {
         }
         let base = base.with_seed(self.rng.seed());
         let world = self.world.insert(self.scenario.open(&base)?);
-        Ok(begin(Rc::new(base), simulator(&mut **world)?.clone()))
+        Ok(Rc::new(begin(Rc::new(base), simulator(&mut **world)?.clone())))
     }
 
-    /// Adds the test of a promise, a probe or a few rounds to a branch.
-    fn extend(&mut self, branch: &mut Branch, promise: Option<Promise>) {
+    /// Adds the test of a promise, a probe or a few rounds to a branch. Returns the gaps of the new events.
+    fn extend(
+        &mut self,
+        branch: &mut Branch,
+        promise: Option<Promise>,
+        crash: Option<Gap>,
+    ) -> Vec<Gap> {
         let (base, allowed, before) =
             (Rc::clone(&branch.base), self.allowed, branch.execution.log.len());
         let Rounds { rng, corpus, on_run, .. } = self;
-        let before_event = &mut |execution: &Execution| {
-            if let Some(on_run) = on_run {
-                on_run(&script::to_run(execution, &base, allowed.losses));
-            }
-        };
+        let before_event = &mut |execution: &Execution| report(on_run, execution, &base, allowed);
         let rounds = if branch.depth < SHALLOW { 1 } else { 1 + rng.below(9) };
         let wants_probe =
             branch.depth >= SHALLOW && rng.below(10) < if branch.depth == SHALLOW { 8 } else { 3 };
         let odds = &Odds::draw(rng);
         // What follows a test is no simple way to a state.
         let corpus = promise.is_none().then_some(corpus);
-        let mut round = Round { branch, corpus, rng, odds, allowed, before_event };
+        let mut round =
+            Round { branch, corpus, rng, odds, allowed, before_event, gaps: Vec::new(), crash };
         round.branch.depth += 1;
         if let Some(promise) = promise {
             round.test(promise);
-            self.on_promises += 1 + (branch.execution.log.len() - before) as u64;
+            self.on_promises += 1 + (round.branch.execution.log.len() - before) as u64;
         } else if wants_probe {
             round.probe();
         } else {
@@ -198,8 +246,10 @@ impl<'a> Rounds<'a> {
                 }
             }
         }
+        let gaps = round.gaps;
         self.events += 1 + (branch.execution.log.len() - before) as u64;
         self.runs += 1;
+        gaps
     }
 
     /// Returns the run of a branch if it goes wrong, both here and in a replay.
@@ -226,6 +276,18 @@ impl<'a> Rounds<'a> {
             outcome.is_broken() && broken.iter().any(|(suspected, _)| suspected == guarantee)
         });
         Ok((has_failed || is_confirmed).then_some(run))
+    }
+}
+
+/// Passes the run of an execution to the caller, if that has asked for it.
+fn report(
+    on_run: &mut Option<&mut dyn FnMut(&Run)>,
+    execution: &Execution,
+    base: &Run,
+    allowed: Allowed,
+) {
+    if let Some(on_run) = on_run {
+        on_run(&script::to_run(execution, base, allowed.losses));
     }
 }
 

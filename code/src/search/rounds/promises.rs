@@ -7,8 +7,9 @@ use super::corpus::Branch;
 use super::round::Round;
 use crate::fingerprint::{mix, shape};
 use contract::node::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The number of tests after which an example gives way to the next one of its kind.
 const USES: u64 = 3;
@@ -27,17 +28,23 @@ pub(super) struct Promise {
 /// A promise, with the state just after it.
 struct Example {
     promise: Promise,
-    branch: Branch,
+    branch: Rc<Branch>,
     uses: u64,
     /// The least number of events that have led to a promise of this kind.
     nearest: usize,
     /// The kind with the lowest rank is tested next.
     rank: u64,
+    /// The number of examples of this kind so far.
+    count: u64,
 }
 
 /// A recent example of each kind of promise.
 #[derive(Default)]
-pub(super) struct Promises(BTreeMap<u64, Example>);
+pub(super) struct Promises {
+    examples: BTreeMap<u64, Example>,
+    /// The examples whose node has missed a packet of a third one, and has yet to be left alone.
+    contested: VecDeque<(Promise, Rc<Branch>)>,
+}
 
 impl Promises {
     pub(super) fn offer(&mut self, promise: Promise, branch: &Branch) {
@@ -48,21 +55,28 @@ impl Promises {
             .rfind(|it| it.id.to == promise.node && it.id.copy == 0 && it.id.from != sent[0].id.to);
         let kind = mix(promise.kind, missed.map_or(0, |it| shape(&it.content)));
         let events = branch.execution.log.len();
-        let (nearest, rank) = match self.0.get(&kind) {
+        let (nearest, rank, count) = match self.examples.get(&kind) {
             Some(old) if old.uses < USES || events > 2 * old.nearest + 10 => return,
-            Some(old) => (old.nearest.min(events), old.rank),
-            None => (events, self.0.values().map(|it| it.rank).min().unwrap_or(0)),
+            Some(old) => (old.nearest.min(events), old.rank, old.count + 1),
+            None => (events, self.examples.values().map(|it| it.rank).min().unwrap_or(0), 1),
         };
-        let branch = branch.clone();
-        self.0.insert(kind, Example { promise, branch, uses: 0, nearest, rank });
+        let branch = Rc::new(branch.clone());
+        if missed.is_some() && count <= 2 {
+            self.contested.push_back((promise.clone(), Rc::clone(&branch)));
+        }
+        self.examples.insert(kind, Example { promise, branch, uses: 0, nearest, rank, count });
     }
 
-    pub(super) fn pick(&mut self) -> Option<(Promise, Branch)> {
-        let example = self.0.values_mut().min_by_key(|it| it.rank)?;
+    pub(super) fn pick_contested(&mut self) -> Option<(Promise, Rc<Branch>)> {
+        self.contested.pop_front()
+    }
+
+    pub(super) fn pick(&mut self) -> Option<(Promise, Rc<Branch>)> {
+        let example = self.examples.values_mut().min_by_key(|it| it.rank)?;
         example.uses += 1;
         // An example that is not replaced has less and less to show.
         example.rank += 1 + example.uses / 16;
-        Some((example.promise.clone(), example.branch.clone()))
+        Some((example.promise.clone(), Rc::clone(&example.branch)))
     }
 }
 
@@ -95,7 +109,7 @@ impl Round<'_> {
         let rivals: Vec<_> = old.iter().copied().filter(is_of_a_rival).collect();
         match before.and_then(|it| self.lapse(&it, &rivals)) {
             // Most lapses are harmless, so they must not crowd out the other test.
-            Some(lapse) if self.rng.one_in(2) => self.follow_up(lapse, witness),
+            Some(lapse) if self.rng.one_in(2) => self.follow_up(lapse, witness, self.sent()),
             _ => self.go_on_without(witness, &old, sent.start..first),
         }
     }

@@ -3,7 +3,9 @@
 use super::Allowed;
 use super::corpus::{Branch, Corpus, SHALLOW};
 use super::execution::{Due, Execution, Outcome};
+use super::gaps::{self, Gap};
 use super::promises::Promise;
+use crate::fingerprint::mix;
 use crate::rng::Rng;
 use contract::node::NodeId;
 use simulator::Fault;
@@ -50,6 +52,10 @@ pub(super) struct Round<'a> {
     pub(super) odds: &'a Odds,
     pub(super) allowed: Allowed,
     pub(super) before_event: &'a mut dyn FnMut(&Execution),
+    /// The gaps of its events so far.
+    pub(super) gaps: Vec<Gap>,
+    /// The gap in which its node is to crash. Up to there, the round repeats an earlier one, and offers no state.
+    pub(super) crash: Option<Gap>,
 }
 
 impl Round<'_> {
@@ -143,9 +149,38 @@ impl Round<'_> {
     }
 
     fn happen(&mut self, node: NodeId, event: Due) -> Outcome {
+        let index = self.branch.execution.log.len();
+        let Some(gap) = self.crash.take_if(|gap| gap.event == index) else {
+            return self.play_event(node, event);
+        };
         let first = self.sent();
-        let branch = &mut *self.branch;
+        self.branch.restarts += 1;
+        self.fault(node, Fault::CrashWithin(node, gap.effects));
+        let outcome = self.play_event(node, event);
+        let sent = first..self.sent();
+        self.fault(node, Fault::Recover(node));
+        // The node's storage does not show that it has spoken, but the search must tell this state from the others.
+        let kind = mix(gap.kind, gap.effects.into());
+        self.branch.summaries[node.0 as usize].add(kind, self.branch.depth);
+        if let Some(corpus) = self.corpus.as_mut().filter(|_| !sent.is_empty()) {
+            corpus.promises.offer(Promise { kind, node, sent }, self.branch);
+        }
+        outcome
+    }
+
+    fn play_event(&mut self, node: NodeId, event: Due) -> Outcome {
+        let (first, branch) = (self.sent(), &mut *self.branch);
+        let (index, records) = (branch.execution.log.len(), branch.execution.records().len());
+        let may_crash = branch.restarts < self.allowed.restarts && event.1.node().is_some();
         let outcome = branch.execution.play(event, self.before_event);
+        if may_crash && outcome.has_stored {
+            let places = gaps::places(&branch.execution.records()[records..]).into_iter();
+            self.gaps.extend(places.map(|effects| Gap {
+                event: index,
+                effects,
+                kind: outcome.kind,
+            }));
+        }
         let is_change = outcome.is_change && outcome.is_visible;
         if is_change && !branch.changed.contains(&node) {
             branch.changed.push(node);
@@ -159,7 +194,8 @@ impl Round<'_> {
         let is_truncation = outcome.log_length.is_some_and(|it| summary.is_truncated_to(it));
         let kind = outcome.kind ^ u64::from(is_truncation);
         let sent = first..branch.execution.packets.len();
-        if let Some(corpus) = self.corpus.as_mut().filter(|_| !sent.is_empty()) {
+        let is_new = self.crash.is_none() && !sent.is_empty();
+        if let Some(corpus) = self.corpus.as_mut().filter(|_| is_new) {
             corpus.promises.offer(Promise { kind, node, sent }, branch);
         }
         outcome
@@ -200,6 +236,12 @@ impl Round<'_> {
         first
     }
 
+    /// Lets the next timer of a node expire. Returns false if it has none.
+    pub(super) fn time_out(&mut self, node: NodeId) -> bool {
+        let timeout = self.branch.execution.timeout(node);
+        timeout.map(|timeout| self.happen(node, timeout)).is_some()
+    }
+
     /// A node that only sets a timer has put its work off, as for a batch. Mostly waits for it, and returns whether it did.
     fn finish_deferred(&mut self, node: NodeId, outcome: Outcome) -> bool {
         let is_deferred = outcome.is_change && outcome.has_timer && !outcome.is_visible;
@@ -236,7 +278,7 @@ impl Round<'_> {
         let mut hop = Vec::new();
         for _ in 0..MOST_PACKETS {
             // A later visit to this state is the same as a round that is cut short here.
-            if let Some(corpus) = &mut self.corpus {
+            if let (Some(corpus), None) = (&mut self.corpus, self.crash) {
                 corpus.offer(self.branch);
             }
             if hop.is_empty() {

@@ -6,7 +6,7 @@ use contract::layer::{MILLIS, Service};
 use contract::service::{ReliableLink, SendTo};
 use properties::{Kind, Verdict, Violation};
 use scenarios::{Definition, Guarantee, Outcome, Parameter, Premise, Run, Scenario};
-use search::{Budget, Search};
+use search::{Budget, Guided, Search};
 use simulator::{TraceOf, What};
 use std::sync::Arc;
 
@@ -53,4 +53,21 @@ fn a_premise_excuses_the_run_that_breaks_the_guarantee_without_it() {
     let mut search = Search::new(&lenient).unwrap();
     assert_eq!(search.run(BUDGET), Ok(None));
     assert!(!search.is_undecided());
+}
+
+#[test]
+fn an_excused_find_does_not_end_an_aimed_search() {
+    let runs_of_the_aimed_search = |scenario: &Scenario| {
+        let run = Run::new(scenario, 1).with_faults("crashes=1".parse().unwrap());
+        let mut search = Guided::new(scenario, [run], 1);
+        (search.search(4_000).unwrap().is_some(), search.tried.runs)
+    };
+    let (is_found, until_found) = runs_of_the_aimed_search(&scenario(nobody_crashes::<Link>, None));
+    assert!(is_found);
+    let lenient = scenario(nobody_crashes::<Link>, Some(Premise::NoCrash));
+    let (is_found, runs) = runs_of_the_aimed_search(&lenient);
+    assert!(
+        !is_found && runs > 3 * until_found,
+        "{runs} runs, and {until_found} until the first crash"
+    );
 }
