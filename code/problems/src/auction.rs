@@ -103,34 +103,87 @@ pub fn one_answer(events: &Events<Bid, Notice>) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks the answers that are wrong in whichever order the servers put the bids.
-fn follows_the_rules(events: &Events<Bid, Notice>) -> Result<(), String> {
-    // Each bid with the time of its first copy, and the highest bid that had been accepted by then.
-    let (mut bids, mut highest) = (Vec::<(Time, Buyer, u32, u32)>::new(), 0);
+/// A bid, with all its copies.
+struct Offer {
+    buyer: Buyer,
+    amount: u32,
+    /// The time of its first copy, and the highest amount that had been accepted by then.
+    first: Time,
+    price_then: u32,
+    is_accepted: bool,
+    /// The time and the server of its first refusal.
+    refusal: Option<(Time, NodeId)>,
+}
+
+fn offers(events: &Events<Bid, Notice>) -> Vec<Offer> {
+    let (mut offers, mut price) = (Vec::<Offer>::new(), 0);
     for (now, server, event) in events.all() {
-        match *event {
-            Event::Request(Bid(buyer, amount)) => bids.push((now, buyer, amount, highest)),
-            Event::Indication(Notice::Accepted(buyer, amount)) => {
-                let first = bids.iter().find(|it| (it.1, it.2) == (buyer, amount));
-                if let Some((.., price)) = first.filter(|it| it.3 >= amount) {
-                    return Err(format!(
-                        "{server} accepts {amount} from {buyer}, although {price} had been accepted before"
-                    ));
-                }
-                highest = highest.max(amount);
+        let (buyer, amount) = match *event {
+            Event::Request(Bid(buyer, amount))
+            | Event::Indication(
+                Notice::Accepted(buyer, amount)
+                | Notice::Refused(buyer, amount)
+                | Notice::Sold(buyer, amount),
+            ) => (buyer, amount),
+            Event::Crash | Event::Recovery => continue,
+        };
+        let known = offers.iter_mut().find(|offer| (offer.buyer, offer.amount) == (buyer, amount));
+        match (event, known) {
+            (Event::Request(_), None) => {
+                let (is_accepted, refusal) = (false, None);
+                offers.push(Offer {
+                    buyer,
+                    amount,
+                    first: now,
+                    price_then: price,
+                    is_accepted,
+                    refusal,
+                });
             }
-            Event::Indication(Notice::Refused(buyer, amount)) => {
-                let mut others = bids.iter().filter(|it| (it.1, it.2) != (buyer, amount));
-                if !others.any(|&(then, _, offer, _)| offer >= amount || then + QUIET <= now) {
-                    return Err(format!(
-                        "{server} refuses {amount} from {buyer}, although nobody has bid as much, and the lot is unsold"
-                    ));
-                }
+            (Event::Indication(Notice::Refused(..)), Some(offer)) => {
+                offer.refusal.get_or_insert((now, server));
+            }
+            (Event::Indication(_), Some(offer)) => {
+                (offer.is_accepted, price) = (true, price.max(amount))
             }
             _ => {}
         }
     }
+    offers
+}
+
+/// Checks the answers that are wrong in whichever order the servers put the bids.
+fn follows_the_rules(events: &Events<Bid, Notice>) -> Result<(), String> {
+    let offers = offers(events);
+    for (place, offer @ &Offer { buyer, amount, price_then, .. }) in offers.iter().enumerate() {
+        let is_tie = |other: &Offer| other.is_accepted && other.amount == amount;
+        if offer.is_accepted && price_then >= amount {
+            return Err(format!(
+                "{amount} from {buyer} is accepted, although {price_then} had been accepted before"
+            ));
+        }
+        if let Some(other) = offers[..place].iter().find(|other| offer.is_accepted && is_tie(other))
+        {
+            return Err(format!("{amount} is accepted both from {} and from {buyer}", other.buyer));
+        }
+        if let Some((now, server)) = offer.refusal.filter(|_| !offer.is_accepted)
+            && !may_refuse(&offers, amount, now)
+        {
+            return Err(format!(
+                "{server} refuses {amount} from {buyer}, although no bid as high can have been accepted, and the lot is unsold"
+            ));
+        }
+    }
     Ok(())
+}
+
+/// Returns whether a bid as high may have been accepted by this time, or the lot may have been sold.
+fn may_refuse(offers: &[Offer], amount: u32, now: Time) -> bool {
+    let standing = || offers.iter().filter(|offer| offer.is_accepted || offer.refusal.is_none());
+    let is_outbid = standing().any(|offer| offer.first <= now && offer.amount >= amount);
+    // Every bid that is ever accepted comes before the sale.
+    let is_old = |offer: &Offer| offer.first + QUIET <= now;
+    is_outbid || standing().any(is_old) && standing().filter(|offer| offer.is_accepted).all(is_old)
 }
 
 /// Checks that the correct servers answer their bids, and announce the sale if a bid is accepted.

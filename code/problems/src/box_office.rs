@@ -3,7 +3,7 @@
 use crate::given::Given;
 use crate::problem::{Problem, Traced, broken_at};
 use crate::runs::{self, Drawing, SCENE, hunt};
-use crate::trouble::Trouble;
+use crate::trouble::{SETTLING, Trouble, settling_time};
 use distsys::harness::{Events, Workload};
 use distsys::layer::{Links, MILLIS, Model, NodeId, Nodes, PerNode, SECONDS, Time, Timing};
 use distsys::scenarios::{Definition, Parameter, Parameters, Run, Scenario};
@@ -18,8 +18,6 @@ use std::fmt;
 pub const NAMES: &[&str] = &["pier", "station", "theatre"];
 /// The number of tickets that each office may sell at first. It is small, so that a short run can sell them all.
 pub const SHARE: u32 = 2;
-/// The time without trouble in which every office must hear of a sale or a gift.
-const SETTLING: Time = 25 * SECONDS;
 
 /// A request to an office.
 #[derive(Clone, PartialEq, Eq, Hash, Serialize)]
@@ -173,21 +171,22 @@ fn refuses_rightly(trace: &Traced<Ask, Answer>, counts: impl Fn(Time, Time) -> b
 
 fn gifts_arrive(trace: &Traced<Ask, Answer>) -> Verdict {
     let trouble = std::cell::LazyCell::new(|| Trouble::of(trace, SECONDS));
+    let settling = settling_time(trace);
     refuses_rightly(trace, |given, now| {
-        given + SETTLING <= now && trouble.is_calm(now - SETTLING, now)
+        now - given >= settling && trouble.is_calm(now - settling, now)
     })
 }
 
 fn totals_converge(trace: &Traced<Ask, Answer>) -> Verdict {
-    let exchanges = exchanges(trace).unwrap_or_default();
+    let (exchanges, settling) = (exchanges(trace).unwrap_or_default(), settling_time(trace));
     for (index, it) in exchanges.iter().enumerate() {
         let Some((&Answer::Total(total), at, record)) = it.answer else { continue };
         let is_sale = |it: &&Exchange| matches!(it.answer, Some((Answer::Sold, ..)));
         let sales: Vec<_> = exchanges[..index].iter().filter(is_sale).collect();
         let last_sale = sales.last().map_or(0, |it| it.asked);
         if total as usize != sales.len()
-            && last_sale + SETTLING <= at
-            && Trouble::of(trace, SECONDS).is_calm(at - SETTLING, at)
+            && at - last_sale >= settling
+            && Trouble::of(trace, SECONDS).is_calm(at - settling, at)
         {
             let (office, sold) = (name(it.office), sales.len());
             let explanation =

@@ -3,9 +3,9 @@
 use crate::given::Given;
 use crate::problem::{Problem, Traced, broken_at};
 use crate::runs::{self, Drawing, SCENE, hunt};
-use crate::trouble::Trouble;
+use crate::trouble::{SETTLING, Trouble, settling_time};
 use distsys::harness::{Events, Workload};
-use distsys::layer::{Links, MILLIS, Model, NodeId, Nodes, PerNode, SECONDS, Time, Timing};
+use distsys::layer::{Links, MILLIS, Model, NodeId, Nodes, PerNode, SECONDS, Timing};
 use distsys::scenarios::{Definition, Parameter, Parameters, Run, Scenario};
 use distsys::sim::What;
 use distsys::spec::{Kind, Verdict};
@@ -19,8 +19,6 @@ pub const NAMES: &[&str] = &["tablet 1", "tablet 2", "north", "south", "west"];
 /// The first nodes are the tablets, and the others are the depots.
 pub const TABLETS: u32 = 2;
 const DEPOTS: [NodeId; 3] = [NodeId(2), NodeId(3), NodeId(4)];
-/// The time without trouble in which a note must reach every depot.
-const SETTLING: Time = 25 * SECONDS;
 
 /// A note in the log.
 pub type Note = char;
@@ -241,9 +239,10 @@ fn all_are_answered(trace: &Traced<Ask, Answer>) -> Result<(), String> {
 
 fn notes_spread(trace: &Traced<Ask, Answer>) -> Verdict {
     let (all, time) = (exchanges(trace).unwrap_or_default(), |at: usize| trace.records[at].at);
+    let settling = settling_time(trace);
     for it in &all {
         let Some((Answer::Shows(notes), record)) = it.answer else { continue };
-        let Some(settled) = time(it.begun).checked_sub(SETTLING) else { continue };
+        let Some(settled) = time(it.begun).checked_sub(settling) else { continue };
         let missing = all.iter().find_map(|it| match it.answer {
             Some((Answer::Wrote(note), at)) if time(at) <= settled => {
                 (!notes.contains(note)).then_some(note)

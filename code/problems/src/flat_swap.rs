@@ -80,7 +80,7 @@ pub fn validity(events: &Events<Swap, State>) -> Result<(), String> {
     }
 }
 
-/// Checks that an association stays in doubt only if all nodes that are up do.
+/// Checks that an association stays in doubt only if all nodes that are up do, and none of them has ever decided.
 pub fn termination(events: &Events<Swap, State>) -> Result<(), String> {
     let mut up: BTreeMap<_, _> = events.nodes().into_iter().map(|it| (it, State::Open)).collect();
     for (_, node, event) in events.all() {
@@ -91,10 +91,20 @@ pub fn termination(events: &Events<Swap, State>) -> Result<(), String> {
             Event::Request(_) => None,
         };
     }
-    let in_doubt = up.iter().find(|(_, state)| **state == State::InDoubt);
+    let has_decided = |node: NodeId| {
+        events.indications_at(node).iter().any(|it| matches!(it, State::Committed | State::Aborted))
+    };
+    let mut in_doubt =
+        up.iter().filter(|(_, state)| **state == State::InDoubt).map(|(node, _)| *node);
+    if let Some(forgetful) = in_doubt.clone().find(|&node| has_decided(node)) {
+        return Err(format!(
+            "{} has decided, but is in doubt again, and stays so",
+            name(forgetful)
+        ));
+    }
     let other = up.iter().find(|(_, state)| **state != State::InDoubt);
-    let Some(((&waiting, _), (&other, state))) = in_doubt.zip(other) else { return Ok(()) };
-    let has = if *state == State::Open { "has not voted" } else { "has decided" };
+    let Some((waiting, (&other, _))) = in_doubt.next().zip(other) else { return Ok(()) };
+    let has = if has_decided(other) { "has decided" } else { "has not voted" };
     Err(format!("{} stays in doubt, although {} is up and {has}", name(waiting), name(other)))
 }
 

@@ -4,12 +4,24 @@
 //! design miss it: only time without any loss, outage or long delay counts.
 
 use distsys::layer::{NodeId, SECONDS, Time};
+use distsys::scenarios::SLOW;
 use distsys::sim::trace::{Loss, Terms};
 use distsys::sim::{PacketId, Record, Trace, What};
 use std::collections::BTreeMap;
 
 /// The time at the end of a run that must be free of trouble. It is less than that for which every run goes on.
 const LAST_CHANCE: Time = 8 * SECONDS;
+/// The least [`settling_time`]. The generator widens a longer gap between requests if the timers are slow.
+pub(crate) const SETTLING: Time = 25 * SECONDS;
+
+/// Returns the time without trouble in which news must reach every node: 25 seconds, or a dozen of the longest timers.
+pub(crate) fn settling_time<V: Terms>(trace: &Trace<V>) -> Time {
+    let timers = trace.records.iter().filter_map(|record| match record.what {
+        What::SetTimer { due, .. } => Some(due - record.at),
+        _ => None,
+    });
+    SETTLING.max(timers.max().unwrap_or(0).saturating_mul(12))
+}
 
 /// Something that has begun, and holds the nodes up if it lasts.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -31,7 +43,7 @@ struct Span {
 /// All trouble in a run.
 pub(crate) struct Trouble {
     spans: Vec<Span>,
-    /// The time of the last record.
+    /// The time of the last record, or of the next timeout if the nodes are only waiting for a slow timer.
     pub(crate) end: Time,
     /// Whether no packet is in flight and no timer is set, so that nothing more can happen.
     pub(crate) is_still: bool,
@@ -127,7 +139,9 @@ impl Trouble {
         let end = trace.records.last().map_or(0, |it| it.at);
         let lasting = open.iter().filter(|(_, from)| **from <= end);
         spans.extend(lasting.map(|(it, &from)| Span { from, to: end, node: it.node() }));
-        Trouble { spans, end, is_still: open.is_empty() }
+        // Otherwise a design with slow timers would never be judged. A verdict waits for these timers.
+        let next = open.values().copied().min().filter(|next| *next > end + SLOW);
+        Trouble { spans, end: next.unwrap_or(end), is_still: open.is_empty() }
     }
 
     /// Returns whether there is no trouble between these times.

@@ -410,6 +410,11 @@ DESIGNS = {
             "self.set_timer(id, 200)",
         ),
         "counts sites": ("termination", "sum(self.votes[site] for site in replied)", "len(replied)"),
+        "counts three sites for a write and two for a read": (
+            "termination",
+            "sum(self.votes[site] for site in replied) >= quorum",
+            'len(replied) >= (3 if answer == "Recalled" else 2)',
+        ),
         "keeps the list in memory": ("no_missed_recall|no_going_back", 'self.store("list", self.list)', "pass"),
         "never resends": ("termination", "self.set_timer(id, 100)", "pass"),
     },
@@ -423,6 +428,16 @@ DESIGNS = {
             '        else:\n            self.broadcast(("Bid", buyer, amount))',
         ),
         "a bare Close": ("fair_warning", CLOSES, "True"),
+        "a stale Close ends the bidding": (
+            "the_rules",
+            "self.sold = False",
+            "self.sold = self.shut = False",
+            "if not self.sold and amount > self.price:",
+            "if not self.shut and amount > self.price:",
+            'case "Close", amount if not self.sold and amount == self.price:\n',
+            'case "Close", amount if amount != self.price:\n                self.shut = True\n'
+            '            case "Close", amount if not self.sold:\n                self.shut = True\n',
+        ),
         "names only the buyer": ("fair_warning", CLOSE, '("Close", self.winner)', CLOSES, "amount == self.winner"),
         "compares timestamps": (
             "fair_warning",
@@ -548,6 +563,22 @@ DESIGNS = {
             'nodes):\n        self.state = "Open"',
             'nodes):\n        self.state, self.doubts = "Open", set()',
         ),
+        "answers a query before it stores its abort": (
+            "agreement",
+            'self.enter("Aborted")\n                if',
+            'self.send(sender, ("Outcome", "Aborted"))\n                    self.enter("Aborted")\n                elif',
+        ),
+        "waits for both other associations": (
+            "termination",
+            'if self.state != "InDoubt":\n                    self.send(sender, ("Outcome", self.state))',
+            'self.send(sender, ("State", self.state))\n'
+            '            case "State", state if self.state == "InDoubt":\n                self.heard[sender] = state\n'
+            '                if len(self.heard) == 2 and (known := set(self.heard.values()) - {"InDoubt"}):\n'
+            "                    self.enter(min(known))",
+            'nodes):\n        self.state = "Open"',
+            'nodes):\n        self.state, self.heard = "Open", {}',
+        ),
+        "keeps the outcome in memory": ("termination", "self.enter(outcome)", "self.state = outcome"),
         "asks only the broker": ("termination", "if node != self.me:", 'if node == "broker":'),
         "does not resume asking": ("termination", '"Open")\n        self.on_timeout("doubt")', '"Open")'),
         "keeps its vote in memory": ("agreement", 'self.store("state", state)', "pass"),

@@ -92,6 +92,11 @@ class Problems(InFolder):
         status, output = self.main(source("drones", "solution"), "--replay", "run.json")
         self.assertEqual(status, 0, output[-2000:])
 
+    def test_a_pass_names_what_no_run_can_show(self):
+        status, output = self.main(source("depot-log", "solution"), "--all")
+        self.assertEqual(status, 0, output)
+        self.assertIn("does not check the limit on a tablet's state", output)
+
     def test_a_wrong_use_of_the_service_is_explained(self):
         for problem, old, new, says in [
             ("recalls", "self.answer(answer, id)", "self.answer(answer)", '`self.answer("Recalled", id)`'),

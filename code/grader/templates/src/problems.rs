@@ -69,6 +69,22 @@ impl Template {
         TEMPLATES.iter().find(|template| template.name == name)
     }
 
+    /// Returns what its question requires and no run can show.
+    #[doc(hidden)]
+    pub fn unchecked(&self) -> Option<&'static str> {
+        Some(match self.name {
+            "box-office" => "that your design is a state-based CRDT",
+            "prices" => {
+                "that a lease lasts exactly `lease`, or how you have derived the server's allowance"
+            }
+            "depot-log" => "the limit on a tablet's state: no notes, and only a few integers",
+            "bike-key" => {
+                "the limit on a phone's storage: a bounded number of values for each other phone"
+            }
+            _ => return None,
+        })
+    }
+
     /// Returns the class of the worst faults that its steps have.
     #[doc(hidden)]
     pub fn worst_faults(&self) -> Runs {

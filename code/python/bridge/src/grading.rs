@@ -84,7 +84,10 @@ impl Player for &Nodes {
 pub(crate) fn conclude(project: Project, grade: &Grade, runs: usize) -> Result<Value, String> {
     let nodes = Nodes::of(project);
     let Some(failure) = &grade.failure else {
-        let verdict = passed(runs, grade, project.worked().as_ref(), |task| nodes.ask(task))?;
+        let mut verdict = passed(runs, grade, project.worked().as_ref(), |task| nodes.ask(task))?;
+        if let Some(unchecked) = project.template.unchecked() {
+            verdict += &format!("\nThe grader does not check {unchecked}.");
+        }
         let run = Run::new(&nodes.0, 1);
         let run = described(project, &run, "", &nodes.show(&run, "")?)?;
         return Ok(json!({ "passed": true, "verdict": verdict, "run": run }));
