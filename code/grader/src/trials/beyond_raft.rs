@@ -10,21 +10,17 @@ use self::clients::{Log, Store};
 use super::{Situation, Trials};
 use crate::trials::director::{Director, Steered};
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::{FaultMenu, Network};
 use templates::Runs::{self, Crashes, Cut};
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
     match template {
         "raft-reads-and-snapshots" => {
-            Some(Trials { hunts: log_hunts, situations: OF_LOG, ..Trials::USUAL })
+            Some(Trials { hunts: log_hunts, situations: OF_LOG, scaled: 25, ..Trials::USUAL })
         }
-        "key-value-store" => Some(Trials {
-            hunts: store_hunts,
-            once: large_stores,
-            situations: OF_STORE,
-            ..Trials::USUAL
-        }),
+        "key-value-store" => {
+            Some(Trials { hunts: store_hunts, situations: OF_STORE, scaled: 25, ..Trials::USUAL })
+        }
         _ => None,
     }
 }
@@ -43,12 +39,6 @@ fn store_hunts(scenario: &Scenario) -> Vec<Run> {
     let sizes = [(3, 2), (2, 1), (4, 2)].into_iter().cycle();
     let sized = |(run, (nodes, keys)): (Run, _)| run.with("nodes", nodes).with("keys", keys);
     drawn(scenario).zip(sizes).map(sized).collect()
-}
-
-/// Returns runs with many keys, and with many operations at the same time.
-fn large_stores(scenario: &Scenario) -> Vec<Run> {
-    let run = Run::new(scenario, 0).with_faults(FaultMenu::of_network(Network::fair_loss()));
-    vec![run.with("operations", 50).with("keys", 12).with("gap", 30).with("apart", 3)]
 }
 
 type Parameters = &'static [(&'static str, u64)];

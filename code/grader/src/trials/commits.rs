@@ -1,13 +1,9 @@
 //! The runs for two-phase commit and commit wait.
 
-use super::{Situation, Trials, extremes};
-use crate::trials::director::{Director, Steered};
-use distsys::layer::{MILLIS, NodeId, SECONDS};
-use distsys::node::names::{A, B, C, D};
+use super::{Trials, extremes};
+use distsys::layer::MILLIS;
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::printed::satisfies;
 use distsys::sim::{FaultMenu, Network, Rate};
-use templates::Runs;
 
 /// Returns the runs of the template with this name, if it is one of these.
 pub(super) fn trials(template: &str) -> Option<Trials> {
@@ -19,7 +15,6 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
                 scenes,
                 hunts,
                 once,
-                situations: SITUATIONS,
                 events: 120_000,
                 reordered: 50_000,
                 ..Trials::USUAL
@@ -92,88 +87,4 @@ fn hunts(scenario: &Scenario) -> Vec<Run> {
 /// Returns a long run.
 fn once(scenario: &Scenario) -> Vec<Run> {
     Vec::from_iter(hunts(scenario).pop().map(|run| run.with("transactions", 100).with("keys", 26)))
-}
-
-/// A is the client and B the coordinator. Three transactions write the same key at C and at D.
-const RIVALS: &[(&str, u64)] = &[("transactions", 3), ("keys", 1)];
-
-const fn situation(
-    name: &'static str,
-    class: Runs,
-    runs: u64,
-    script: fn(&mut Director) -> Steered,
-) -> Situation {
-    Situation { name, unless: "", class, runs, parameters: RIVALS, script }
-}
-
-const SITUATIONS: &[Situation] = &[
-    situation("a packet is lost, and a later transaction needs the locks", Runs::Lossy, 10, loss),
-    situation("old packets overtake a late one after a restart", Runs::Crashes, 80, overtaken),
-];
-
-/// Returns whether a request is of this kind, and about the transaction.
-fn is_about(text: &str, kind: &str, tx: u32) -> bool {
-    satisfies(text, |it| {
-        it.name() == kind
-            && it.parts().first().is_some_and(|first| first.text() == format!("T{tx}"))
-    })
-}
-
-/// Begins a transaction, and asks to commit it when its work has arrived. If it `is_doomed`, its work for D is lost.
-fn transact(it: &mut Director, tx: u32, is_doomed: bool) -> Steered {
-    it.ask_for(|_, request| is_about(request, "Begin", tx))?;
-    it.wait(MILLIS)?;
-    it.lose(|packet| is_doomed && packet.to == D);
-    it.wait(30 * MILLIS)?;
-    it.ask_for(|_, request| is_about(request, "Commit", tx))
-}
-
-/// Ends all faults. Much later, the last transaction needs the locks of the earlier ones.
-fn lock_again(it: &mut Director) -> Steered {
-    it.heal();
-    it.wait(8 * SECONDS)?;
-    transact(it, 3, false)
-}
-
-/// Returns one of the variants, and leaves the rest of the number for further choices.
-fn pick<T: Copy>(number: &mut u64, variants: &[T]) -> T {
-    let count = variants.len() as u64;
-    let variant = variants[(*number % count) as usize];
-    *number /= count;
-    variant
-}
-
-/// Loses one round of the packets from and to C.
-fn loss(it: &mut Director) -> Steered {
-    let number = &mut it.seed();
-    let (round, is_doomed) = (pick(number, &[1, 2, 3, 4, 0]), pick(number, &[false, true]));
-    transact(it, 1, is_doomed)?;
-    it.wait((10 * round + 5) * MILLIS)?;
-    it.lose(|packet| round == 0 || packet.from == C || packet.to == C);
-    it.reached();
-    lock_again(it)
-}
-
-/// Restarts nodes after each round of packets, and lets them go on without D. Then all old packets arrive again, and
-/// D's only after them. This finds answers that a node gives after a restart, and does not remember.
-fn overtaken(it: &mut Director) -> Steered {
-    let number = &mut it.seed();
-    let round = pick(number, &[2, 1, 3, 4, 0]);
-    let restarting = pick::<&[NodeId]>(number, &[&[B], &[C], &[D], &[A, B, C, D]]);
-    let (restarts_again, delay) = (pick(number, &[false, true]), pick(number, &[45, 1_000]));
-    transact(it, 1, false)?;
-    it.wait((10 * round + 5) * MILLIS)?;
-    it.hold(|packet| packet.from == D || packet.to == D);
-    it.connect(|from, to| from != D && to != D);
-    it.restart_each(restarting);
-    it.reached();
-    it.wait(delay * MILLIS)?;
-    if restarts_again {
-        it.restart_each(restarting);
-    }
-    it.connect(|_, _| true);
-    it.wait(MILLIS)?;
-    it.repeat(|_| true);
-    it.wait(MILLIS)?;
-    lock_again(it)
 }

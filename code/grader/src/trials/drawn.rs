@@ -2,8 +2,9 @@
 
 use super::{Situation, Trials};
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::{adversarial_workload, drawn_workload, with_drawn_faults};
-use templates::Runs;
+use distsys::search::{LARGE, Rule, adversarial_workload, drawn_workload, with_drawn_faults};
+use distsys::sim::Allowed;
+use templates::{Runs, Template};
 
 /// The classes of drawn runs. Each gets `runs` times half of [`templates::Template::seeds`] of them.
 static DRAWN: [Situation; 3] = [
@@ -19,6 +20,17 @@ static ADVERSARIAL: [Situation; 3] = [
     drawn("requests that meet restarts", Runs::Crashes, 2),
 ];
 
+/// The runs that take their scale from the program, each with its rule.
+static SCALED: [(Situation, Rule); 7] = [
+    (drawn("clocks that are fast and ahead", Runs::Lossy, 1), Rule::FastClocks),
+    (drawn("requests that collide", Runs::Lossy, 1), Rule::Collisions),
+    (drawn("requests and packets that come as a timer is due", Runs::Cut, 1), Rule::Deadlines),
+    (drawn("an absence that outlasts every timer", Runs::Cut, 1), Rule::Absence),
+    (drawn("a node that falls far behind", Runs::Cut, 1), Rule::Backlog(LARGE)),
+    (drawn("old packets long after restarts", Runs::Crashes, 1), Rule::Echoes),
+    (drawn("each set of nodes that stays down", Runs::Crashes, 1), Rule::Losses),
+];
+
 /// The bit in the number of a drawn run that has it reported after each decision, which takes longer than the run. A
 /// further field of `Task::Steer` would break the programs that make tasks.
 pub(crate) const ALOUD: u64 = 1 << 40;
@@ -30,21 +42,65 @@ const fn drawn(name: &'static str, class: Runs, runs: u64) -> Situation {
 impl Situation {
     /// Returns whether the generator makes its runs.
     pub fn is_drawn(&self) -> bool {
-        self.is_adversarial() || DRAWN.iter().any(|it| it.name == self.name)
+        self.is_adversarial()
+            || self.rule().is_some()
+            || DRAWN.iter().any(|it| it.name == self.name)
     }
 
     pub(crate) fn is_adversarial(&self) -> bool {
         ADVERSARIAL.iter().any(|it| it.name == self.name)
+    }
+
+    fn rule(&self) -> Option<Rule> {
+        SCALED.iter().find(|(scaled, _)| scaled.name == self.name).map(|(_, rule)| *rule)
     }
 }
 
 impl Trials {
     /// Returns the situations of the scripts, and then those of the generator.
     pub(crate) fn all_situations(&self) -> impl Iterator<Item = &'static Situation> + use<> {
-        self.situations.iter().chain(&DRAWN).chain(&ADVERSARIAL)
+        let scaled = SCALED.iter().map(|(situation, _)| situation);
+        self.situations.iter().chain(&DRAWN).chain(&ADVERSARIAL).chain(scaled)
     }
 
-    /// Draws the run with this number, with the faults of its class and all milder ones.
+    /// Returns the usual number of runs of a situation that is drawn.
+    pub(crate) fn count(
+        &self,
+        template: &Template,
+        scenario: &Scenario,
+        situation: &Situation,
+    ) -> u64 {
+        let allowed = self.allowed(scenario, &Run::new(scenario, 0), situation.class);
+        match self.rule(situation) {
+            Some(rule @ Rule::Backlog(_)) => rule.runs(scenario, allowed),
+            Some(rule) => self.scaled * rule.runs(scenario, allowed) / 100,
+            None if situation.is_adversarial() => {
+                self.adversarial * situation.runs * template.seeds / 2
+            }
+            None => situation.runs * template.seeds / 2,
+        }
+    }
+
+    fn rule(&self, situation: &Situation) -> Option<Rule> {
+        match situation.rule()? {
+            Rule::Backlog(_) => Some(Rule::Backlog(self.backlog)),
+            rule => Some(rule),
+        }
+    }
+
+    /// Returns the faults of a class and of all milder ones.
+    fn allowed(&self, scenario: &Scenario, run: &Run, class: Runs) -> Allowed {
+        let all = scenario.allowed_in(run);
+        let mut allowed = match class {
+            Runs::Crashes => all,
+            Runs::Cut => all.without_crashes(),
+            _ => all.without_outages(),
+        };
+        allowed.lasting_cuts |= class == Runs::Cut && self.outlasts_cuts && all.lasting_cuts;
+        allowed
+    }
+
+    /// Draws the run with this number.
     pub(crate) fn draw(
         &self,
         scenario: &Scenario,
@@ -52,24 +108,24 @@ impl Trials {
         number: u64,
         on_run: &mut dyn FnMut(&Run),
     ) -> Result<Run, String> {
-        let (class, is_adversarial) = (situation.class, situation.is_adversarial());
+        let (class, hunts) = (situation.class, (self.hunts)(scenario));
+        let (is_aloud, number) = (number & ALOUD > 0, number & !ALOUD);
+        if let Some(rule) = self.rule(situation) {
+            let allow = |run: &Run| self.allowed(scenario, run, class);
+            return rule.run((scenario, &hunts), number, &allow, &mut |run| {
+                if is_aloud {
+                    on_run(run);
+                }
+            });
+        }
         let place = DRAWN.iter().position(|it| it.class == class).unwrap_or(0);
+        let is_adversarial = situation.is_adversarial();
         let workload = if is_adversarial { adversarial_workload } else { drawn_workload };
-        let run = workload(
-            scenario,
-            &(self.hunts)(scenario),
-            (number & !ALOUD) * DRAWN.len() as u64 + place as u64,
-        );
-        let all = scenario.allowed_in(&run);
-        let mut allowed = match class {
-            Runs::Crashes => all,
-            Runs::Cut => all.without_crashes(),
-            _ => all.without_outages(),
-        };
+        let run = workload(scenario, &hunts, number * DRAWN.len() as u64 + place as u64);
+        let mut allowed = self.allowed(scenario, &run, class);
         allowed.is_adversarial = is_adversarial;
-        allowed.lasting_cuts |= class == Runs::Cut && self.outlasts_cuts && all.lasting_cuts;
         with_drawn_faults(scenario, &run, allowed, &mut |so_far| {
-            if number & ALOUD > 0 {
+            if is_aloud {
                 on_run(&so_far());
             }
         })

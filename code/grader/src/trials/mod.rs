@@ -40,6 +40,10 @@ pub(crate) struct Trials {
     pub(crate) situations: &'static [Situation],
     /// How many times the usual number of adversarial runs it gets.
     pub(crate) adversarial: u64,
+    /// The percentage that it gets of the usual runs that take their scale from the program.
+    pub(crate) scaled: u64,
+    /// The number of requests by which a node falls behind. Some READMEs promise fewer than usual.
+    pub(crate) backlog: u64,
     /// The number of events for the guided search.
     pub(crate) events: u64,
     /// The number of events for the search in rounds.
@@ -59,6 +63,8 @@ impl Trials {
         once: |_| Vec::new(),
         situations: &[],
         adversarial: 1,
+        scaled: 100,
+        backlog: distsys::search::LARGE,
         events: 120_000,
         reordered: 20_000,
         searches_progress: true,

@@ -64,12 +64,12 @@ impl Plan {
         runs.extend(classified(scenario, single.chain((trials.once)(scenario)))?);
         let mut seen = HashSet::new();
         runs.retain(|run| seen.insert(run.clone()));
-        let count = |situation: &'static Situation| match situation.is_drawn() {
-            true if situation.is_adversarial() => {
-                (situation, effort.of(trials.adversarial * situation.runs * template.seeds / 2))
+        let count = |situation: &'static Situation| {
+            if situation.is_drawn() {
+                (situation, effort.of(trials.count(template, scenario, situation)))
+            } else {
+                (situation, effort.of(situation.runs).max(situation.runs))
             }
-            true => (situation, effort.of(situation.runs * template.seeds / 2)),
-            false => (situation, effort.of(situation.runs).max(situation.runs)),
         };
         let all = runs.iter().cloned().chain(classified(scenario, hunts)?);
         let is_faulty = |class: Runs| class > Runs::Calm && class <= template.worst_faults();

@@ -1,7 +1,6 @@
 //! The runs for the practice problems. Their definitions have nearly all of them.
 
 mod drones;
-mod flat_swap;
 mod recalls;
 mod waves;
 
@@ -13,10 +12,10 @@ use templates::Template;
 pub(super) fn trials(template: &str) -> Option<Trials> {
     let situations = match template {
         "drones" => drones::TERMS,
-        "flat-swap" => flat_swap::WITHOUT_BROKER,
         "recalls" => recalls::UNFINISHED,
         _ => &[],
     };
-    let trials = Trials { once: Scenario::hunts, situations, events: 60_000, ..Trials::USUAL };
+    let trials =
+        Trials { once: Scenario::hunts, situations, events: 60_000, scaled: 200, ..Trials::USUAL };
     Template::of_problem(template).map(|_| trials)
 }

@@ -23,13 +23,14 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
             situations: situations::ALL,
             // They have only a few requests each.
             adversarial: 2,
+            backlog: 400,
             ..usual
         },
         "operation-map" | "state-map" | "multi-value-map" => {
-            Trials { graded: graded_map, scenes: map_scenes, once: of_maps, ..usual }
+            Trials { graded: graded_map, scenes: map_scenes, once: of_maps, backlog: 100, ..usual }
         }
         "text-crdt" | "operational-transformation" => {
-            Trials { graded: graded_text, once: of_texts, ..usual }
+            Trials { graded: graded_text, once: of_texts, backlog: 300, ..usual }
         }
         _ => return None,
     })

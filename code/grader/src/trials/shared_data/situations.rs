@@ -10,17 +10,7 @@ use distsys::sim::{Fault, What};
 use templates::Runs;
 
 pub(super) const ALL: &[Situation] = &[
-    situation("a node misses a removal, and stays away for long", Runs::Cut, 3, long_absence),
     situation("a node restarts just after a write, and no read follows", Runs::Crashes, 24, unread),
-    Situation {
-        parameters: &[("steered", 2)],
-        ..situation(
-            "a write between two removals arrives after the second",
-            Runs::Lossy,
-            3,
-            late_write,
-        )
-    },
     situation(
         "two nodes write in turn after one whose clock is ahead",
         Runs::Lossy,
@@ -59,47 +49,10 @@ fn remove(d: &mut Director, node: NodeId, key: char) -> Steered {
     d.wait(MILLIS)
 }
 
-fn cut_off(d: &mut Director, node: NodeId) {
-    d.connect(|from, to| from != node && to != node);
-}
-
 /// Lets a node set a key, and waits until the other nodes have had time to learn of it.
 fn spread(d: &mut Director, node: NodeId, key: char) -> Steered {
     set(d, node, key)?;
     d.wait(5 * SECONDS)
-}
-
-/// Finds tombstones that expire, and nodes that give up on a peer.
-fn long_absence(d: &mut Director) -> Steered {
-    let (writer, away) = [(A, C), (C, A), (B, B)][d.seed() as usize % 3];
-    spread(d, writer, 'a')?;
-    cut_off(d, away);
-    remove(d, writer, 'a')?;
-    set(d, away, 'b')?;
-    d.wait(100 * SECONDS)?;
-    d.reached();
-    Ok(())
-}
-
-/// Finds a removal of a removed key that is taken for no news.
-fn late_write(d: &mut Director) -> Steered {
-    let writer = NodeId(d.seed() as u32 % 3);
-    remove(d, writer, 'a')?;
-    d.wait(5 * SECONDS)?;
-    set(d, writer, 'a')?;
-    // The write may leave with a later timer.
-    let (sent_by, mut held) = (d.now() + 3 * SECONDS, 0);
-    while d.now() < sent_by && held < 50 {
-        d.until(|d| {
-            d.now() >= sent_by
-                || d.in_flight().iter().any(|it| it.from == writer && it.to != writer)
-        })?;
-        held += d.hold(|packet| packet.from == writer).max(1);
-    }
-    remove(d, writer, 'a')?;
-    d.wait(10 * SECONDS)?;
-    d.reached();
-    Ok(())
 }
 
 /// Finds timestamps that follow only a part of those that their node has seen. The others' times of day stay behind the
