@@ -48,6 +48,7 @@ class ProgramJudge {
     static #OWN = "This solution is your own, so there is no original to compare it with.";
     static #FALLBACK = "The thorough judge could not be used, so the quick runs took over.";
     static #UNFIT = "The thorough judge cannot create your nodes. It needs the original names and signatures of the public types and their constructors.";
+    static #BEYOND = "The judge of this page cannot compile this edit.";
 
     #runner = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
     #program;
@@ -111,10 +112,13 @@ class ProgramJudge {
     /** Returns the verdict of the quick runs if there is no thorough one, or if they can add to it. @param {Verdict | undefined} thorough @param {JudgeWatch} watch @returns {Promise<Verdict>} */
     async #completed(thorough, watch) {
         if (!thorough) return this.#judgeQuickly(watch);
-        // No error is in the reader's lines, so it is the scenario's use of them that does not compile.
-        if (thorough.outcome === "invalid" && !thorough.places?.length) {
+        const isDescribed = this.#program.judge?.guest?.root === null;
+        // If no error is in the reader's lines, it is the scenario's use of them that does not compile. And in the page, an
+        // `Algorithm` lacks some methods and crates that its quick runs have.
+        if (thorough.outcome === "invalid" && (!thorough.places?.length || (isDescribed && !this.#runner.token))) {
             const quick = await this.#judgeQuickly(watch);
-            return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, ProgramJudge.#UNFIT) : quick;
+            const why = isDescribed ? ProgramJudge.#BEYOND : ProgramJudge.#UNFIT;
+            return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, why) : quick;
         }
         if (thorough.outcome === "accident") return this.#withHandler(thorough);
         const isOwn = thorough.outcome === "broken" && this.#program.isExercise && this.#edited().length > 0;
@@ -122,7 +126,9 @@ class ProgramJudge {
         if (thorough.outcome !== "holds") return thorough;
         const { judged = [], unreached = [] } = this.#program.judge ?? {};
         const unjudged = this.#edited().filter(({ module }) => !judged.includes(module) || unreached.includes(module));
-        if (this.#program.judge && unjudged.length === 0) return thorough;
+        // The thorough judge takes only the first algorithm of a program. On this machine, the other runs cost little.
+        const hasOwnRuns = isDescribed && (this.#runner.token || this.#quick.code.split(".main()").length > 2);
+        if (this.#program.judge && unjudged.length === 0 && !hasOwnRuns) return thorough;
         const unused = unjudged.filter(({ module }) => unreached.includes(module)).map(({ tab }) => `These runs do not use \`${tab}\`, so they have not tested your edit of it. That file got only a quick check.`);
         return this.#withOwnRuns({ ...thorough, remarks: [...unused, ...(thorough.remarks ?? [])] }, watch);
     }
@@ -173,7 +179,8 @@ class ProgramJudge {
 
     /** @param {PageGuest} guest */
     #joinedForPage({ root }) {
-        return new JoinedProgram([{ tab: "", module: "", text: root }, ...this.#files.slice(1)], this.#runner.masked, { judge: "page" });
+        const files = root === null ? this.#files : [{ tab: "", module: "", text: root }, ...this.#files.slice(1)];
+        return new JoinedProgram(files, this.#runner.masked, { judge: "page" });
     }
 
     /** Returns the thorough verdict on a published site. Throws the reason if the judge cannot be used. @param {JudgeWatch} watch @returns {Promise<Verdict | undefined>} */
@@ -194,7 +201,9 @@ class ProgramJudge {
     }
 
     /** Returns the indexes of the placements to judge. With a constant `BOUNDARY`, a harness lets the reader choose a variant. @param {PageGuest} guest */
-    #chosenPlacements({ placements }) {
+    #chosenPlacements({ root, placements }) {
+        // The other placement of an `Algorithm` is its original.
+        if (root === null) return [0];
         const [{ text }] = this.#files;
         const variant = /\bconst BOUNDARY\b[^=]*=[^;]*?(\w+)\s*;/.exec(text)?.[1].toLowerCase() ?? "none";
         const hasVariants = this.#program.files[0].text.includes("const BOUNDARY");

@@ -11,7 +11,7 @@
  * @property {PageGuest} [guest] missing if only `cargo book serve` has a thorough judge for it
  *
  * @typedef {object} PageGuest
- * @property {string} root the file that takes the place of the one with `main`
+ * @property {string | null} root the file that takes the place of the one with `main`, unless that describes an `Algorithm`
  * @property {string[]} bundles the names of the two texts that follow the joined files: the boundary, and the library
  * @property {string[][]} placements the file and the scenario of each placement
  * @property {string[]} recorded the names of the recorded verdicts

@@ -2,7 +2,7 @@
 
 use super::forms::{Form, put_slice, put_text};
 use super::host::{put, take};
-use super::operation;
+use super::operation::{self, format};
 use distsys::layer::Value;
 use std::any::Any;
 use std::fmt::Debug;
@@ -72,7 +72,8 @@ pub(super) fn operate(operation: u32, a: u32, b: u32) -> u32 {
         // SAFETY: The judge drops each value once.
         operation::DROP => drop(unsafe { Box::from_raw(a as usize as *mut Box<dyn Held>) }),
         operation::HASH => (*held(a)).put_hash(),
-        _ if b == 0 => put_text(&format!("{:?}", held(a))),
+        _ if b == format::PLAIN => put_text(&format!("{:?}", held(a))),
+        _ if b == format::PADDED => put_text(&format!("{:_<2?}", held(a))),
         _ => put_text(&format!("{:#?}", held(a))),
     }
     0

@@ -1,6 +1,6 @@
 //! All that the reader's code can reach: a few functions of the judge, which get and return numbers.
 
-use super::forms::put_text;
+use super::forms::{Form, put_text};
 use super::operation::news;
 use std::fmt::{Arguments, Debug};
 use std::panic::Location;
@@ -60,6 +60,15 @@ pub fn note(layer: &str, effect: &dyn Debug) {
         put(Location::caller().line().into());
         tell(news::NOTE);
     }
+}
+
+/// Returns the words in which a picture shows a message of an `Algorithm`.
+pub fn label(message: &dyn Debug) -> String {
+    let (plain, padded) = (format!("{message:?}"), format!("{message:_<2?}"));
+    put_text(&plain);
+    put_text(&padded);
+    tell(news::LABEL);
+    <String as Form<String>>::take()
 }
 
 /// Lets each panic tell its message before it traps.

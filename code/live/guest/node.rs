@@ -25,7 +25,7 @@ pub fn call(placements: &[Placement], operation: u32, a: u32, b: u32) -> u32 {
             unsafe { CHOSEN = a as usize };
             0
         }
-        operation::CLONE.. => held::operate(operation, a, b),
+        operation::CLONE..=operation::TEXT => held::operate(operation, a, b),
         // SAFETY: There is only one thread.
         _ => placements[unsafe { CHOSEN }](operation, a, b),
     }

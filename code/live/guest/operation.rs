@@ -35,8 +35,26 @@ pub const DROP: u32 = 14;
 pub const EQUAL: u32 = 15;
 /// Writes the calls that the value `a` makes to a hasher.
 pub const HASH: u32 = 16;
-/// Writes the value `a` as `{:?}` prints it, or unless `b` is 0, as `{:#?}` does.
+/// Writes the value `a` in the [`format`](mod@format) `b`.
 pub const TEXT: u32 = 17;
+/// Writes the title and the model of an `Algorithm`, and the calls that describe it.
+pub const DESCRIBE: u32 = 18;
+/// Writes its workload for `a` nodes.
+pub const WORKLOAD: u32 = 19;
+/// Writes the requests of its `any_of` for `a` nodes.
+pub const ANY_OF: u32 = 20;
+/// Reads the events of a run with `b` nodes, and writes why they break its guarantee with the index `a`, if they do.
+pub const CHECK: u32 = 21;
+
+/// The ways to print a value.
+pub mod format {
+    /// As `{:?}` does.
+    pub const PLAIN: u32 = 0;
+    /// As `{:#?}` does.
+    pub const PRETTY: u32 = 1;
+    /// As `{:_<2?}` does, by which an `Algorithm` tells nodes from other letters.
+    pub const PADDED: u32 = 2;
+}
 
 /// What the reader's module can tell the judge during an operation.
 pub mod news {
@@ -48,4 +66,6 @@ pub mod news {
     pub const PRINT: u32 = 2;
     /// It has written the type of a layer, an effect that it asks for, and the line.
     pub const NOTE: u32 = 3;
+    /// It has written a message, plain and padded, and reads its label next.
+    pub const LABEL: u32 = 4;
 }

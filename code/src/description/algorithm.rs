@@ -112,7 +112,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         Algorithm { draws_stores: false, ..self }
     }
 
-    /// Sets the number of quick runs, which *Edit and run* plays on a published site. It is 100 otherwise, or 25 if the model assumes timing.
+    /// Sets the number of quick runs, which *Edit and run* plays if it has no thorough judge. It is 100 otherwise, or 25 if the model assumes timing.
     #[must_use]
     pub fn quick_runs(self, quick_runs: u64) -> Self {
         Algorithm { quick_runs, ..self }
@@ -127,13 +127,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         says: &'static str,
         holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
     ) -> Self {
-        let (kind, function) = (Kind::Safety, type_name_of_val(&holds));
-        self.with_check(
-            kind,
-            says,
-            function,
-            Arc::new(move |trace| Events::of(trace).verdict(kind, &holds)),
-        )
+        self.with_check_of_events(Kind::Safety, [says, type_name_of_val(&holds)], holds)
     }
 
     /// Adds a guarantee that must hold when a run has ended. `says` states it in a sentence.
@@ -146,17 +140,31 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         says: &'static str,
         holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
     ) -> Self {
-        let (kind, function) = (Kind::Liveness, type_name_of_val(&holds));
-        let mut algorithm = self.with_check(
-            kind,
-            says,
-            function,
-            Arc::new(move |trace| Events::of(trace).verdict(kind, &holds)),
-        );
-        if let Some(last) = algorithm.definition.obligations.last_mut() {
+        self.with_check_of_events(Kind::Liveness, [says, type_name_of_val(&holds)], holds)
+    }
+
+    /// Adds one of these two kinds of guarantee. `function` is the path of the function that checks it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_check_of_events(
+        self,
+        kind: Kind,
+        [says, function]: [&'static str; 2],
+        holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
+    ) -> Self {
+        let check = Arc::new(move |trace: &TraceOf<_>| Events::of(trace).verdict(kind, &holds));
+        let mut algorithm = self.with_check(kind, says, function, check);
+        if let (Kind::Liveness, Some(last)) = (kind, algorithm.definition.obligations.last_mut()) {
             last.premise = Some(Premise::NoDrawnCrash);
         }
         algorithm
+    }
+
+    /// Replaces the `MODEL` of nodes that only stand for those of another program.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_model(self, model: Model) -> Self {
+        Algorithm { model, ..self }
     }
 
     /// Adds a guarantee that is checked on the whole trace, such as `distsys::spec::registers::linearizable`. It has to

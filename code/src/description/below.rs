@@ -3,8 +3,7 @@
 //! A picture finds the top layer's message in a packet by the shape of its `{:?}` output, and could mistake an owner's
 //! message for a wrapper of a lower layer. So each stack here begins with a layer that prints the message as one string.
 
-#[cfg(feature = "thorough")]
-use crate::labels::{label, mind};
+use crate::labelled::Labelled;
 use algorithms::broadcast::{self, Causal, Eager, LamportOrder};
 use algorithms::link::{Fifo, Retransmit};
 use algorithms::raft::{Options, Raft};
@@ -14,27 +13,7 @@ use contract::service::{
     FifoTotalOrderBroadcast, ReliableBroadcast, ReliableLink, SendTo,
 };
 use simulator::Node;
-use std::fmt;
 use std::marker::PhantomData;
-
-/// A message that prints as its label, in quotes.
-#[derive(Clone, PartialEq, Eq, Hash)]
-struct Labelled<M>(M);
-
-#[cfg(not(feature = "thorough"))]
-impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        write!(f, "{:?}", format!("{:?}", self.0))
-    }
-}
-
-#[cfg(feature = "thorough")]
-impl<M: fmt::Debug> fmt::Debug for Labelled<M> {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        mind(&self.0);
-        write!(f, "{:?}", label(&format!("{:?}", self.0)))
-    }
-}
 
 /// Defines the layers that label messages, each for one service.
 macro_rules! labelling_layers {

@@ -20,7 +20,7 @@ pub(crate) fn style(names: &'static [&'static str]) -> Style {
 }
 
 /// Lets the labels keep their letters if this value has a letter that is no node, such as `Row::B`.
-pub(crate) fn mind(value: &impl Debug) {
+pub fn mind(value: &impl Debug) {
     if has_other_letters(value, NAMES.get()) {
         NAMES.set(&[]);
     }
@@ -28,7 +28,7 @@ pub(crate) fn mind(value: &impl Debug) {
 
 /// Returns the label of a value. Structs keep the names of their fields, and inner values keep their brackets:
 /// `accept Ballot(1, 0), 7`.
-pub(crate) fn label(printed: &str) -> String {
+pub fn label(printed: &str) -> String {
     let rename = |text: &str| named(text, NAMES.get());
     let Ok(value) = Printed::parse(printed) else { return figures::label(&rename(printed)) };
     let mut outermost = &value;

@@ -5,6 +5,7 @@
 
 mod algorithm;
 mod below;
+mod labelled;
 #[cfg(feature = "thorough")]
 mod labels;
 #[cfg(feature = "thorough")]
@@ -23,4 +24,7 @@ mod thorough;
 pub use algorithm::Algorithm;
 #[cfg(feature = "thorough")]
 #[doc(hidden)]
-pub use thorough::{hand_over, scenario_of};
+pub use {
+    labels::{label, mind},
+    thorough::{hand_over, scenario_of},
+};

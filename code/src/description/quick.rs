@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 impl<R: Value, I: Value> Algorithm<R, I> {
-    /// Plays the quick runs, as *Edit and run* does on a published site, and prints a verdict on each guarantee. Ends the
+    /// Plays the quick runs, as *Edit and run* does without its thorough judge, and prints a verdict on each guarantee. Ends the
     /// program with the status 1 if one is broken. `assert_correct` searches for longer, and shrinks what it finds.
     ///
     /// # Panics

@@ -29,16 +29,11 @@ pub fn scenario_of(main: fn()) -> Option<Scenario> {
 /// Gives the algorithm to [`scenario_of`] if that waits for one, and otherwise back to the caller.
 pub fn hand_over<R: Value, I: Value>(algorithm: Algorithm<R, I>) -> Option<Algorithm<R, I>> {
     // Only the first algorithm of a program is taken. Faults that cannot be read are reported by the usual `main`.
-    match algorithm.defined() {
-        Ok(mut definition) if IS_WANTED.get() => {
-            // The judge and the lab compile the program under different names.
-            definition.name = "own";
-            let first = HANDED_OVER.take().unwrap_or_else(|| algorithm.scenario(definition));
-            HANDED_OVER.set(Some(first));
-            None
-        }
-        _ => Some(algorithm),
+    if !IS_WANTED.get() || algorithm.defined().is_err() {
+        return Some(algorithm);
     }
+    HANDED_OVER.set(HANDED_OVER.take().or_else(|| algorithm.own_scenario().ok()));
+    None
 }
 
 impl<R: Value, I: Value> Algorithm<R, I> {
@@ -121,6 +116,15 @@ impl<R: Value, I: Value> Algorithm<R, I> {
             has_deadline: false,
             scenario: Box::new(move || self.scenario(definition.clone())),
         })
+    }
+
+    /// Returns the scenario for the judge of a page. The error says that the faults cannot be read.
+    #[doc(hidden)]
+    pub fn own_scenario(&self) -> Result<Scenario, String> {
+        let mut definition = self.defined()?;
+        // The judge and the lab compile the program under different names.
+        definition.name = "own";
+        Ok(self.scenario(definition))
     }
 
     fn scenario(&self, mut definition: Definition<Interface<R, I>>) -> Scenario {

@@ -73,6 +73,19 @@ impl<R: Value, I: Value> Events<R, I> {
         Events { nodes: trace.nodes, length: entries.len(), entries }
     }
 
+    /// Begins a list of events that have no trace, because they come from another program.
+    #[doc(hidden)]
+    pub fn none(nodes: u32) -> Self {
+        Events { nodes, entries: Vec::new(), length: 0 }
+    }
+
+    /// Adds an event to such a list.
+    #[doc(hidden)]
+    pub fn push(&mut self, at: Time, node: NodeId, event: Event<R, I>) {
+        self.entries.push(Entry { at, node, event, record: 0 });
+        self.length += 1;
+    }
+
     /// Returns every event with its time and its node.
     pub fn all(&self) -> impl Iterator<Item = (Time, NodeId, &Event<R, I>)> + Clone {
         self.entries[..self.length].iter().map(|entry| (entry.at, entry.node, &entry.event))

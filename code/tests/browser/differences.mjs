@@ -57,6 +57,20 @@ async function everywhere(tools) {
     assert.doesNotMatch(renamed + slower, /first difference is/);
 }
 
+async function paxos(tools) {
+    const counts = [["heard: BTreeSet<NodeId>", "heard: Vec<NodeId>"], ["heard.insert(", "heard.push("], ["heard.insert(", "heard.push("]];
+    const said = await differenceOf(tools, "ch06_paxos", counts.map((edit) => ["ch06_paxos.rs", ...edit]));
+    assert.match(said, /: [PQ] receives[^]*heard.push/);
+    assert.deepEqual(await tools.page.locator(".run-view:visible .run-box .run-name").allTextContents(), ["P", "A", "B", "C", "Q"]);
+    assert.deepEqual(tools.requests, ["/compile"]);
+}
+
+async function beyondTheJudge({ page, programs }) {
+    const whole = '.guarantee(Kind::Safety, "nothing", |_| Ok(())).quick_runs(4)';
+    const { verdict } = await judged(page, programs.get("lease_fenced").program, [["lease_fenced.rs", ".quick_runs(400)", whole]]);
+    assert.match(`${verdict.outcome} ${verdict.judge} ${verdict.remarks}`, /^holds quick .*cannot compile this edit/);
+}
+
 async function ownSolution({ page, programs }) {
     const { program } = programs.get("fifo_link-starter");
     const { verdict } = await judged(page, program, [[program.files[1].path, "use ", " use "]]);
@@ -73,6 +87,8 @@ export const DIFFERENCES = {
     "a report opens at the first difference, and leads to the violation and to the original's run": firstDifference,
     "harmless changes do not hide the first difference": harmlessChanges,
     [sweep("renamed packets and other timeouts differ everywhere, and nothing is guessed")]: everywhere,
+    "Paxos has the judge of the page, its own names and a first difference": paxos,
+    [sweep("an Algorithm that needs a whole trace keeps its quick runs")]: beyondTheJudge,
     "a solution of one's own is compared with nothing": ownSolution,
     "a pass says that an edit which no run reaches was not tested": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^holds: No run behaved differently .* of \d{3,} /),
     [sweep("a pass does not say so if some runs differ")]: (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: That is no proof/),

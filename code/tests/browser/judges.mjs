@@ -29,7 +29,7 @@ const oneForEach = (edits, keyOf) => [...new Map(edits.toReversed().map((it) => 
 
 /** Returns a correct edit for each topic, which makes a handler print. */
 function correctEdits() {
-    const edits = [...programs].filter(([, { program }]) => program.judge?.guest && !program.isExercise).map(([harness, { program }]) => {
+    const edits = [...programs].filter(([, { program }]) => program.judge?.guest?.root && !program.isExercise).map(([harness, { program }]) => {
         const { path, text } = program.files.find((it) => it.path.endsWith(program.judge.guest.placements[0][0]));
         const [handler] = /fn on_receive\b[^]*?>,?\s*\) \{/.exec(text) ?? ["use "];
         return { name: "a correct edit", harness, edits: [[path, handler, handler === "use " ? " use " : `${handler} println!("received");`]], topic: path.split("/")[3] };
@@ -37,6 +37,13 @@ function correctEdits() {
     const first = ["fifo_link", "causal_broadcast", "abd", "two_phase_commit", "raft"];
     return oneForEach([...edits.filter((it) => first.includes(it.harness)), ...edits], (it) => it.topic);
 }
+
+/** The zoo has no mutants of an `Algorithm`. */
+const OF_ALGORITHMS = [
+    { name: "accepts before it stores", harness: "ch06_paxos", edits: [[".rs", "ctx.store(self.saved);\n            ctx.send(from, Message::Accepted(b));", "ctx.send(from, Message::Accepted(b));\n            ctx.store(self.saved);"]] },
+    { name: "no margin", harness: "lease_fenced", edits: [[".rs", "now + LEASE + MARGIN;", "now + LEASE;"]] },
+    { name: "a lease of 10 s", harness: "lease_fenced", edits: [[".rs", "45 * MILLIS", "10 * SECONDS"], [".rs", "= 10 * MILLIS", "= 3 * SECONDS"]], topic: "leases" },
+];
 
 /** Returns a verdict and the processor time of the whole machine for it. */
 async function timed(page, { harness, edits }) {
@@ -51,7 +58,7 @@ async function timed(page, { harness, edits }) {
 const differences = (a, b) => Object.keys({ ...a, ...b }).filter((key) => !isDeepStrictEqual(a?.[key], b?.[key]));
 
 const served = await servedPage();
-const cases = [...oneForEach(mutantsAsEdits(programs), (it) => it.harness), ...correctEdits()].filter((it) => `${it.name} in ${it.harness}`.match(pattern));
+const cases = [...oneForEach(mutantsAsEdits(programs), (it) => it.harness), ...correctEdits(), ...OF_ALGORITHMS].filter((it) => `${it.name} in ${it.harness}`.match(pattern));
 // Neither the server's first build nor the first start of the page's module belongs to an edit.
 for (const judge of [served, page]) await timed(judge, { harness: "fifo_link", edits: [["fifo.rs", "while let", "if  let"]] });
 

@@ -8,7 +8,7 @@ pub use super::recording::note_panic;
 pub use super::witness::Death;
 
 use super::witness::{self, Ending, Question};
-use super::{Runner, combined, of_the_course, output, searching, verdict};
+use super::{Original, Runner, combined, of_the_course, output, searching, verdict};
 use crate::solution::watchdog::{self, Watch};
 use crate::solution::{fuel, limits};
 use crate::trials::plan::Effort;
@@ -84,6 +84,12 @@ enum Job {
 impl Order {
     /// Carries out the order, and says the results.
     pub fn carry_out(self, make: Make) -> Result<(), String> {
+        self.carry_out_beside(make, of_the_course)
+    }
+
+    /// Does the same, with another source of the unedited code.
+    #[doc(hidden)]
+    pub fn carry_out_beside(self, make: Make, original: Original) -> Result<(), String> {
         SCENARIOS.with_borrow_mut(|scenarios| {
             let scenario = match scenarios.entry(self.index) {
                 Entry::Occupied(known) => known.into_mut(),
@@ -96,7 +102,7 @@ impl Order {
                     output::say("answer", &carry_out_within_limits(scenario, task, &report));
                 }
                 Job::Witness(question) => {
-                    witness::answer(scenario, of_the_course, question, |on_event| {
+                    witness::answer(scenario, original, question, |on_event| {
                         watchdog::arm(Some(on_event), || die(&Death::Flood));
                     });
                 }

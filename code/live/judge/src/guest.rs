@@ -150,6 +150,11 @@ extern "C" fn tell(news: u32) {
             let line = Line { file: "main.rs", number };
             lines::pass_on(Noted { layer: kept(&layer), effect, line });
         }
+        news::LABEL => {
+            let (plain, padded): (String, String) = written();
+            description::mind(&format_args!("{padded}"));
+            give(&description::label(&plain));
+        }
         news::DISCARD => WRITTEN.with_borrow_mut(Vec::clear),
         _ => misunderstood(),
     }

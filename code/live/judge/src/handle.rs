@@ -1,7 +1,7 @@
 //! Values that stay in the reader's module.
 
 use crate::guest::{self, ask, call};
-use crate::operation;
+use crate::operation::{self, format};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::cell::{Cell, OnceCell};
 use std::cmp::Ordering;
@@ -63,8 +63,8 @@ impl Handle {
         result
     }
 
-    fn text(&self, is_pretty: bool) -> String {
-        let text = self.address().and_then(|it| ask(operation::TEXT, it, is_pretty.into()));
+    fn text(&self, format: u32) -> String {
+        let text = self.address().and_then(|it| ask(operation::TEXT, it, format));
         text.unwrap_or_default()
     }
 }
@@ -124,10 +124,11 @@ fn replay(mut calls: &[u8], hasher: &mut dyn Hasher) {
 
 impl fmt::Debug for Handle {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        if f.alternate() {
-            return f.write_str(&self.text(true));
+        match (f.alternate(), f.width()) {
+            (true, _) => f.write_str(&self.text(format::PRETTY)),
+            (_, Some(_)) => f.write_str(&self.text(format::PADDED)),
+            _ => f.write_str(self.0.text.get_or_init(|| self.text(format::PLAIN))),
         }
-        f.write_str(self.0.text.get_or_init(|| self.text(false)))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The judge of *Edit and run* on a published site. `../README.md` explains the design.
 
 mod assemble;
+mod described;
 mod guest;
 mod handle;
 mod host;
@@ -79,7 +80,7 @@ fn answer(question: Question) -> Result<String, String> {
         }
         Question::Play(index) => return with_judge(&|judge| judge.play(index)),
         Question::Judge(answers) => return with_judge(&|judge| judge.judge(&answers)),
-        Question::Work(order) => order.carry_out(places::scenario)?,
+        Question::Work(order) => order.carry_out_beside(places::scenario, places::original)?,
         Question::TakeOver { lab, placement, run, is_exercise } => {
             let lab = take_over(lab, placement, &run)?;
             LAB.set(Some(if is_exercise { lab.without_rivals() } else { lab }));

@@ -1,8 +1,10 @@
 //! The course's scenarios, each with the reader's layer in the place of one file.
 
+use crate::described::{self, OWN};
 use crate::handle::Handle;
 use crate::remote::Remote;
 use distsys::scenarios::Scenario;
+use grader::page::of_the_course;
 use std::cell::OnceCell;
 
 thread_local! {
@@ -17,11 +19,21 @@ pub(crate) fn declare(placements: Vec<(String, String)>) {
 
 /// Returns the scenario of the placement with this index.
 pub(crate) fn scenario(index: usize) -> Result<Scenario, String> {
-    let make = PLACEMENTS.with(|all| {
-        let (module, scenario) = all.get()?.get(index)?;
-        maker(module, scenario)
-    });
+    let placement = PLACEMENTS.with(|all| all.get()?.get(index).cloned());
+    let make = match placement {
+        Some((_, scenario)) if scenario == OWN => return described::scenario(index),
+        placement => placement.and_then(|(module, scenario)| maker(&module, &scenario)),
+    };
     Ok(make.ok_or("the judge of this site does not know this algorithm")?())
+}
+
+/// Returns the unedited counterpart of a scenario. The course has none for an `Algorithm`, so the reader's module has it.
+pub(crate) fn original(edited: &Scenario) -> Option<Scenario> {
+    if edited.name == OWN {
+        described::scenario(index_of(("unedited", OWN))).ok()
+    } else {
+        of_the_course(edited)
+    }
 }
 
 /// Returns the index of the placement with this file and this scenario.

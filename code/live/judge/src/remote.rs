@@ -48,15 +48,25 @@ enum RemoteEffect<R, I> {
 impl<S: Crossing, U: Crossing> Remote<S, U> {
     /// Calls a constructor that makes all nodes. `place` names its file and its scenario.
     pub(crate) fn all(place: (&str, &str), arguments: &impl Serialize) -> Vec<Self> {
-        guest::begin(places::index_of(place));
-        give(arguments);
-        let nodes: Vec<Handle> = ask(operation::NEW, 0, 0).unwrap_or_default();
-        nodes.into_iter().map(|node| Remote(node, PhantomData)).collect()
+        Self::all_in(places::index_of(place), arguments)
     }
 
     /// Calls a constructor.
     pub(crate) fn one(place: (&str, &str), arguments: &impl Serialize) -> Self {
-        Self::all(place, arguments).pop().unwrap_or_else(|| Remote(Handle::new(None), PhantomData))
+        Self::one_in(places::index_of(place), arguments)
+    }
+
+    /// Calls the constructor of the placement with this index.
+    pub(crate) fn one_in(placement: usize, arguments: &impl Serialize) -> Self {
+        let node = Self::all_in(placement, arguments).pop();
+        node.unwrap_or_else(|| Remote(Handle::new(None), PhantomData))
+    }
+
+    fn all_in(placement: usize, arguments: &impl Serialize) -> Vec<Self> {
+        guest::begin(placement);
+        give(arguments);
+        let nodes: Vec<Handle> = ask(operation::NEW, 0, 0).unwrap_or_default();
+        nodes.into_iter().map(|node| Remote(node, PhantomData)).collect()
     }
 
     /// Returns the committed data of a participant in two-phase commit.

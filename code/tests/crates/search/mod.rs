@@ -3,5 +3,6 @@
 mod changes;
 mod guided;
 mod parallel;
+mod scaled;
 mod trial;
 mod verdicts;

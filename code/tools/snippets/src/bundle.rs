@@ -100,12 +100,12 @@ impl Sources {
         Tree::read(self, &gates::WITHOUT)
     }
 
-    /// Parses the sources for a reader's module, in which the files of this folder replace those of the contract.
+    /// Parses the sources for a reader's module, in which the files below this folder replace those of the library.
     pub(crate) fn tree_for_guests(&mut self, stand_ins: &Path) -> Result<Tree<'_>> {
         self.add_files(stand_ins)?;
         for (path, text) in self.texts.clone().into_iter().filter(|it| it.0.starts_with(stand_ins))
         {
-            self.texts.insert(self.folder.join(CONTRACT).join(path.strip_prefix(stand_ins)?), text);
+            self.texts.insert(self.folder.join(path.strip_prefix(stand_ins)?), text);
         }
         Tree::read(self, gates::WITHOUT_IN_GUESTS)
     }

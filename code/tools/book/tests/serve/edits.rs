@@ -141,12 +141,18 @@ fn paxos_and_the_leases_get_requests_that_their_workloads_lack() {
         ("ch06_paxos", (keeps_promise, "self.accepted = Some((b, value));")),
         ("ch06_paxos", ("self.highest.max(report)", "report.or(self.highest)")),
         ("lease_fenced", ("now + LEASE + MARGIN;", "now + LEASE;")),
+        ("lease_fenced", ("ctx.clock().monotonic", "ctx.clock().latest")),
     ] {
         Edit::of_example(example, &[change]).expect("broken", "");
     }
     for example in ["ch06_paxos", "lease_fenced"] {
         Edit::of_example(example, &[]).expect("holds", "");
     }
+    let long = [
+        ("45 * MILLIS", "10 * SECONDS"),
+        ("MARGIN: Time = 10 * MILLIS", "MARGIN: Time = 3 * SECONDS"),
+    ];
+    Edit::of_example("lease_fenced", &long).expect("holds", "");
 }
 
 #[test]

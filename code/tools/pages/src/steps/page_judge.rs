@@ -5,7 +5,7 @@ use std::fs;
 use anyhow::{Context as _, Result};
 use boundaries::Boundary;
 use front::project::Project;
-use serde_json::json;
+use serde_json::{Value, json};
 use snippets::editable::guest::{self, Guest, Guests, Placements};
 use snippets::editable::{Editor, PageJudge, Program};
 use snippets::run_buttons::{Buttons, script_of};
@@ -38,26 +38,47 @@ pub(super) fn of(
     placed.retain(|it| it.fits(&code));
     let judged = original.files.iter().filter(|it| is_algorithm(it)).map(|it| &it.module);
     let judged: Vec<_> = judged.collect();
+    cache.depend_on(&[guest::FOLDER, RECORDED]);
     if placed.is_empty() {
-        return Ok(PageJudge::default());
+        let fits =
+            !editor.is_local && editor.starter.is_none() && describes_a_plain_algorithm(&code);
+        let guest = if fits { guests.of_algorithm(program, buttons)? } else { None };
+        let Some(guest) = guest else { return Ok(PageJudge::default()) };
+        let judged: Vec<_> = program.files.iter().map(|file| &file.module).collect();
+        let data = json!({ "judged": judged, "unreached": [] });
+        return Ok(with_guest(data, guest, &[["", "own"], ["unedited", "own"]], Vec::new()));
     }
     let data = json!({ "judged": judged, "unreached": unreached(&original, &placed) });
-    let mut judge = PageJudge { data, files: Vec::new() };
-    let Some(boundaries) = boundaries_of(&placed) else { return Ok(judge) };
-    cache.depend_on(&[guest::FOLDER]);
-    let guest = guests.of(program, &|file| judged.contains(&&file.module), &boundaries, buttons)?;
-    if let Some(Guest { root, own, bundle }) = guest {
-        let ((own, own_file), (library, library_file)) =
-            (script_of(&own, None), script_of(&bundle, None));
-        let placements: Vec<_> =
-            placed.iter().map(|it| [it.place.module, it.place.scenario]).collect();
-        cache.depend_on(&[RECORDED]);
-        let recorded = recorded(cache.project(), editor)?;
-        let names: Vec<_> = recorded.iter().map(|(name, _)| name.trim_end_matches(".js")).collect();
-        judge.data["guest"] = json!({ "root": root, "bundles": [own, library], "placements": placements, "recorded": names });
-        judge.files = [own_file, library_file].into_iter().chain(recorded).collect();
-    }
-    Ok(judge)
+    let guest = match boundaries_of(&placed) {
+        Some(boundaries) => {
+            guests.of(program, &|file| judged.contains(&&file.module), &boundaries, buttons)?
+        }
+        None => None,
+    };
+    let Some(guest) = guest else { return Ok(PageJudge { data, files: Vec::new() }) };
+    let placements: Vec<_> = placed.iter().map(|it| [it.place.module, it.place.scenario]).collect();
+    Ok(with_guest(data, guest, &placements, recorded(cache.project(), editor)?))
+}
+
+/// Returns whether a program describes an `Algorithm` that needs nothing but what a reader's module has.
+fn describes_a_plain_algorithm(code: &str) -> bool {
+    let beyond = [".guarantee(", ".linearizable", "my_code", "problems::"];
+    code.contains("Algorithm::new")
+        && code.contains(".main()")
+        && !beyond.iter().any(|text| code.contains(text))
+}
+
+fn with_guest(
+    mut data: Value,
+    Guest { root, own, bundle }: Guest,
+    placements: &[[&str; 2]],
+    recorded: Vec<(String, String)>,
+) -> PageJudge {
+    let ((own, own_file), (library, library_file)) =
+        (script_of(&own, None), script_of(&bundle, None));
+    let names: Vec<_> = recorded.iter().map(|(name, _)| name.trim_end_matches(".js")).collect();
+    data["guest"] = json!({ "root": root, "bundles": [own, library], "placements": placements, "recorded": names });
+    PageJudge { data, files: [own_file, library_file].into_iter().chain(recorded).collect() }
 }
 
 /// Returns the names and the texts of the recorded verdicts of an editor. A name begins with that of the program, and

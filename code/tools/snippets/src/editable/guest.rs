@@ -14,6 +14,7 @@ use crate::run_buttons::Buttons;
 /// The folder of the package `guest`, from the root of the notebook.
 pub const FOLDER: &str = "code/live/guest";
 
+/// The modules of that package that every guest needs.
 const MODULES: [&str; 5] = ["forms", "held", "host", "node", "operation"];
 
 /// The names that the expressions of placements use, besides those of their types.
@@ -31,8 +32,8 @@ pub struct Placements {
 
 /// The text that a page adds to the reader's files.
 pub struct Guest {
-    /// The file that takes the place of the one with `main`.
-    pub root: String,
+    /// The file that takes the place of the one with `main`, unless that describes an `Algorithm`.
+    pub root: Option<String>,
     /// The package `guest` and the placements, which follow the joined files.
     pub own: String,
     /// The part of the library that all of these use.
@@ -63,12 +64,50 @@ impl<'a> Guests<'a> {
         let mut program = program.clone();
         let root = root(&program, is_judged)?;
         program.files[0].text.clone_from(&root);
-        let Placements { imports, expressions, types } = placements;
+        let guest = self.around(&program, (&MODULES, ""), placements, buttons)?;
+        Ok(guest.map(|guest| Guest { root: Some(root), ..guest }))
+    }
+
+    /// Returns the guest of a program that describes an `Algorithm`. Its second placement is the unedited program, which
+    /// the judge does not have.
+    pub fn of_algorithm(&self, program: &Program, buttons: &Buttons<'_>) -> Result<Option<Guest>> {
+        let unedited = text_of(&tokens(&program.joined())?).replace("crate::", "crate::unedited::");
+        let unedited =
+            format!("mod unedited {{ {unedited}\npub fn describe() {{ _ = main(); }} }}\n");
+        let placement = |main| {
+            format!(
+                "|operation, a, b| {{ thread_local!(static PLACE: Described = Described::default()); \
+                 PLACE.with(|place| place.operate({main}, (operation, a, b))) }}"
+            )
+        };
+        let placements = Placements {
+            imports: "use crate::guest::described::Described; use distsys::{layer::*, service::*};",
+            expressions: ["|| _ = crate::main()", "crate::unedited::describe"]
+                .map(placement)
+                .into(),
+            types: vec!["FairLossLink<()>".into()],
+        };
+        self.around(
+            program,
+            (&[&MODULES[..], &["described"]].concat(), &unedited),
+            &placements,
+            buttons,
+        )
+    }
+
+    /// Returns a guest with these modules of the package `guest`, and with some `further` code.
+    fn around(
+        &self,
+        program: &Program,
+        (modules, further): (&[&str], &str),
+        Placements { imports, expressions, types }: &Placements,
+        buttons: &Buttons<'_>,
+    ) -> Result<Option<Guest>> {
         let own = format!(
-            "extern crate self as program;\nmod guest {{{}}}\nmod boundary {{ {imports} {IMPORTS}\n\
+            "extern crate self as program;\n{further}mod guest {{{}}}\nmod boundary {{ {imports} {IMPORTS}\n\
              #[unsafe(no_mangle)] extern \"C\" fn call(operation: u32, a: u32, b: u32) -> u32 {{\n\
              crate::guest::node::call(&[{}], operation, a, b) }} }}\n",
-            self.modules()?,
+            self.modules(modules)?,
             expressions.join(",\n"),
         );
         let library = self.library()?;
@@ -78,7 +117,11 @@ impl<'a> Guests<'a> {
             (library.bundle(&(program.joined() + &own))?, library.bundle(&types)?);
         let public =
             [needed.clone().with_contract(), needed].into_iter().find(|it| buttons.may_send(it));
-        Ok(public.map(|bundle| Guest { root, own, bundle: bundle.text_with_forms(&crossing) }))
+        Ok(public.map(|bundle| Guest {
+            root: None,
+            own,
+            bundle: bundle.text_with_forms(&crossing),
+        }))
     }
 
     fn library(&self) -> Result<&Library<'static, 'static>> {
@@ -91,14 +134,14 @@ impl<'a> Guests<'a> {
         self.library.get_or_init(read).as_ref().map_err(|error| anyhow!("{error:#}"))
     }
 
-    /// Returns the modules of the package `guest`, without their comments.
-    fn modules(&self) -> Result<String> {
+    /// Returns some modules of the package `guest`, without their comments.
+    fn modules(&self, names: &[&str]) -> Result<String> {
         let module = |name| {
             let path = format!("{FOLDER}/{name}.rs");
             let text = shell::read_text(self.project.root().join(&path)).context(path)?;
             Ok(format!("\npub mod {name} {{\n{}\n}}", text_of(&tokens(&text)?)))
         };
-        MODULES.into_iter().map(module).collect()
+        names.iter().map(module).collect()
     }
 }
 

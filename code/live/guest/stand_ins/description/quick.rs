@@ -1,0 +1,1 @@
+//! Takes the place of the description's `quick`. A reader's module plays no runs by itself.
