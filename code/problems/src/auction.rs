@@ -144,7 +144,7 @@ fn offers(events: &Events<Bid, Notice>) -> Vec<Offer> {
                 offer.refusal.get_or_insert((now, server));
             }
             (Event::Indication(_), Some(offer)) => {
-                (offer.is_accepted, price) = (true, price.max(amount))
+                (offer.is_accepted, price) = (true, price.max(amount));
             }
             _ => {}
         }

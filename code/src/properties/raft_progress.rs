@@ -65,10 +65,8 @@ where
             return Err(Violation { explanation, records: vec![state.record] });
         }
     }
-    let is_committed = |msg: &M| {
-        let text = format!("{msg:?}");
-        is_due || due.iter().any(|entry| entry.message == text)
-    };
+    let is_in_log = |text: String| due.iter().any(|entry| entry.message == text);
+    let is_committed = |msg: &M| is_due || is_in_log(format!("{msg:?}"));
     all_delivered(trace, &end.up().collect::<Vec<_>>(), &is_committed)
 }
 

@@ -2,8 +2,11 @@
 
 use crate::waiting::Waiting;
 use crate::{AnyWorld, Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
+use contract::layer::{NodeId, Time};
 use contract::model::Links;
 use properties::{Kind, Verdict, Violation};
+use simulator::EventId;
+use simulator::clock::{EPOCH, LocalClock};
 use simulator::fault::{in_order, keeps_clocks};
 use simulator::{Fault, FaultMenu, Script, What};
 
@@ -126,9 +129,34 @@ impl Run {
     /// Returns the assumption of the model that guarantees of this kind need and the run violates.
     pub fn excuse(&self, scenario: &Scenario, kind: Kind) -> Result<Option<&'static str>, String> {
         let nodes = scenario.parameters(&self.parameters)?.nodes();
-        let has_wrong_clock = !keeps_clocks(&self.plan(nodes));
+        let plan = self.plan(nodes);
+        let has_wrong_clock = !keeps_clocks(&plan) || self.drifts_too_far(scenario, &plan)?;
         let of_clocks = has_wrong_clock.then_some("a clock is further off than its node assumes");
         Ok(self.unmet_assumption(scenario, kind)?.or(of_clocks))
+    }
+
+    /// Returns whether a request meets a clock that has drifted out of its interval. This counts only where the model has
+    /// drift, because other algorithms allow for it themselves.
+    fn drifts_too_far(&self, scenario: &Scenario, plan: &[(Time, Fault)]) -> Result<bool, String> {
+        let drifts = |(_, fault): &(Time, Fault)| matches!(fault, Fault::Clock(_, clock) if clock.drift_ppm != 0 && clock.uncertainty > 0);
+        if !plan.iter().any(drifts) || scenario.allowed_in(self).drift_ppm == 0 {
+            return Ok(false);
+        }
+        let is_wrong = |node: NodeId, now: Time| {
+            let mut clock = LocalClock::default();
+            for (_, fault) in in_order(plan).into_iter().filter(|(at, _)| *at <= now) {
+                match *fault {
+                    Fault::Clock(set, new) if set == node => clock = new,
+                    Fault::Step(stepped, ahead) if stepped == node => clock.offset += ahead,
+                    _ => {}
+                }
+            }
+            let reading = clock.read(now);
+            !(reading.earliest..=reading.latest).contains(&(EPOCH + now))
+        };
+        let pending = scenario.open(self)?.pending();
+        let mut requests = pending.iter().filter(|event| matches!(event.id, EventId::Request(_)));
+        Ok(requests.any(|request| request.node.is_some_and(|node| is_wrong(node, request.due))))
     }
 
     /// Returns what premises need to know about the run.

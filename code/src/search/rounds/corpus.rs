@@ -74,12 +74,15 @@ impl Branch {
     }
 }
 
+/// Some states, each with the number of times that it was picked.
+type Level = Vec<(Rc<Branch>, u64)>;
+
 #[derive(Default)]
 pub(super) struct Corpus {
     /// The least depth at which each abstract state was seen, and how often it was offered there.
     seen: BTreeMap<u64, (u64, u64)>,
-    /// The states by the size of their cluster and their depth, each with the number of times that it was picked.
-    levels: BTreeMap<(u32, u64), Vec<(Rc<Branch>, u64)>>,
+    /// The states by the size of their cluster and their depth.
+    levels: BTreeMap<(u32, u64), Level>,
     /// The greatest depth of a state that is kept.
     pub(super) deepest: u64,
     pub(super) promises: Promises,

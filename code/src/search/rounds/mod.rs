@@ -93,10 +93,8 @@ impl<'a> Rounds<'a> {
                 allowed.restarts = allowed.restarts.max(crashes);
             }
             if bases.iter().all(|(_, base)| base.parameters != run.parameters) {
-                bases.push((
-                    scenario.parameters(&run.parameters)?.nodes(),
-                    without_faults(run, synchrony),
-                ));
+                let nodes = scenario.parameters(&run.parameters)?.nodes();
+                bases.push((nodes, without_faults(run, synchrony)));
             }
         }
         // A cluster that is smaller than usual may lack a role.

@@ -37,12 +37,12 @@ impl<'a> Draft<'a> {
     /// Begins with the workload and the clocks of `base`. Its network has no faults, because they would spoil the timing.
     pub(super) fn new(
         source: &Source<'a>,
-        base: Run,
+        base: &Run,
         on_run: &'a mut dyn FnMut(&Run),
     ) -> Result<Self, String> {
-        let (scenario, allowed) = (source.scenario, (source.allow)(&base));
+        let (scenario, allowed) = (source.scenario, (source.allow)(base));
         let rng = Rng(draws(base.seed, Purpose::Swarm, 5, 0));
-        let mut run = without_faults(scenario, &base, allowed)?;
+        let mut run = without_faults(scenario, base, allowed)?;
         let reliable = Network::reliable();
         let delay = if is_unbounded(allowed) { reliable.delay } else { run.faults.network.delay };
         (run.faults.network, run.faults.until) = (Network { delay, ..reliable }, 0);

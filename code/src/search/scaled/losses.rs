@@ -51,7 +51,7 @@ pub(super) fn run(source: &Source, on_run: &mut dyn FnMut(&Run)) -> Result<Run, 
     let mut base = source.any();
     let all = all(source.scenario, (source.allow)(&base));
     let Some(&Loss { nodes, set, way }) = all.get(source.number as usize % all.len().max(1)) else {
-        return Ok(Draft::new(source, base, on_run)?.run);
+        return Ok(Draft::new(source, &base, on_run)?.run);
     };
     if source.is_sized_freely() {
         base = source.among(base, nodes);
@@ -59,7 +59,7 @@ pub(super) fn run(source: &Source, on_run: &mut dyn FnMut(&Run)) -> Result<Run, 
     if matches!(way, Way::Apart | Way::Heir) && drawn::has_collisions(source.scenario) {
         base = base.with(drawn::COLLISIONS, drawn::TIES);
     }
-    let mut draft = Draft::new(source, base, on_run)?;
+    let mut draft = Draft::new(source, &base, on_run)?;
     draft.keep_requests(MOST_REQUESTS);
     let is_lost = |node: &NodeId| node.0 < nodes && set >> node.0 & 1 == 1;
     let lost: Vec<_> = draft.nodes.iter().copied().filter(is_lost).collect();

@@ -36,6 +36,8 @@ pub enum Rule {
 
 /// A backlog that is just beyond the limits that code usually has.
 pub const LARGE: u64 = 1_030;
+/// The backlog of a search. Some nodes copy their whole history at each request, and a large one would double its time.
+const MODERATE: u64 = 300;
 
 impl Rule {
     /// All rules, the cheapest first.
@@ -46,7 +48,7 @@ impl Rule {
         Rule::Deadlines,
         Rule::Echoes,
         Rule::Absence,
-        Rule::Backlog(LARGE),
+        Rule::Backlog(MODERATE),
     ];
 
     /// Returns the usual number of its runs, which is 0 if it does not apply to a scenario with these faults.
@@ -76,11 +78,11 @@ impl Rule {
         let source = Source { scenario, bases, number, allow };
         match self {
             Rule::Collisions => sizes::collisions(&source, on_run),
-            Rule::Deadlines => timers::deadlines(Draft::new(&source, source.any(), on_run)?),
-            Rule::FastClocks => Ok(clocks::fast(Draft::new(&source, source.any(), on_run)?)),
-            Rule::Absence => timers::absence(Draft::new(&source, source.any(), on_run)?),
+            Rule::Deadlines => timers::deadlines(Draft::new(&source, &source.any(), on_run)?),
+            Rule::FastClocks => Ok(clocks::fast(Draft::new(&source, &source.any(), on_run)?)),
+            Rule::Absence => timers::absence(Draft::new(&source, &source.any(), on_run)?),
             Rule::Backlog(size) => sizes::backlog(&source, size, on_run),
-            Rule::Echoes => timers::echoes(Draft::new(&source, source.any(), on_run)?),
+            Rule::Echoes => timers::echoes(Draft::new(&source, &source.any(), on_run)?),
             Rule::Losses => losses::run(&source, on_run),
         }
     }

@@ -26,7 +26,7 @@ pub(super) fn backlog(
     size: u64,
     on_run: &mut dyn FnMut(&Run),
 ) -> Result<Run, String> {
-    let mut draft = Draft::new(source, source.any().with(drawn::BACKLOG, size), on_run)?;
+    let mut draft = Draft::new(source, &source.any().with(drawn::BACKLOG, size), on_run)?;
     let node = drawn::lagging(draft.nodes.len() as u32);
     let end = draft.time_before(size as usize) + STAYS_BEHIND;
     if draft.allowed.cuts {

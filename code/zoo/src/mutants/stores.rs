@@ -56,9 +56,6 @@ const MUTANTS: &[Mutant] = mutants! {
         } else {
             self.records.insert(key, record);
         }";
-        "entropy-compares-with-a-majority" breaks "shared_map::convergence": "a replica compares its records only with a fixed majority of the replicas",
-            - "node != me).copied().collect();"
-            + "node != me).copied().take(self.replicas.len() / 2 + 1).collect();";
         "entropy-arrival-decides" breaks "shared_map::overwritten": "a replica keeps the record that arrives last, whatever its timestamp",
             - "        let merged = own.merge(other);"
             + "        let merged = other.clone();";

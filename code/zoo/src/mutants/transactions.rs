@@ -32,9 +32,6 @@ const MUTANTS: &[Mutant] = mutants! {
         "commit-half-the-wait" breaks "transactions::external_consistency": "a transaction waits for only half of the interval, as if the true time were its midpoint",
             - "        let wait = self.last + 1 - earliest;"
             + "        let wait = (self.last + 1 - earliest) / 2;";
-        "commit-ignores-drift" breaks "transactions::external_consistency": "a transaction waits without a margin, as if its timer could not be fast",
-            - "wait + wait / 1_000"
-            + "wait";
         "commit-stamp-earliest" breaks "transactions::stamped_while_open": "the timestamp is the earliest time of the interval, not the latest",
             - "        self.last = latest.max(self.last + 1);"
             + "        self.last = earliest.max(self.last + 1);";

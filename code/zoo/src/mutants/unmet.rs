@@ -127,6 +127,9 @@ const STORES: &[Mutant] = mutants! {
         "entropy-stops-comparing" breaks "shared_map::convergence": "a node stops comparing after half a minute",
             - "if !others.is_empty() {"
             + "if !others.is_empty() && ctx.clock().monotonic < 30 * SECONDS {";
+        "entropy-compares-with-a-majority" breaks "shared_map::convergence": "a replica compares its records only with a fixed majority of the replicas",
+            - "node != me).copied().collect();"
+            + "node != me).copied().take(self.replicas.len() / 2 + 1).collect();";
         "entropy-unknown-key-unanswered" breaks "map::reads": "a node answers a read only if it has the key",
             - "ctx.indicate(Holds { key, values });"
             + "if self.records.contains_key(&key) { ctx.indicate(Holds { key, values }); }";

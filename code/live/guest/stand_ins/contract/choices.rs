@@ -4,8 +4,14 @@
 #[derive(Clone, Debug, Default)]
 pub struct Choices;
 
-/// An answer of `ctx.choose`.
-pub struct Choice;
+/// An answer of `ctx.choose`, which the type of a trace names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Choice {
+    /// The number of possible answers.
+    pub bound: u32,
+    /// The answer, less than `bound`.
+    pub answer: u32,
+}
 
 impl Choices {
     /// Returns the next answer, less than `bound`.
