@@ -51,7 +51,8 @@ where
         }
         let voted = |node| commits.ready(node, tx).is_some_and(|it| it.record < place.record);
         if let Some(node) = commits.participants(tx).find(|&node| !voted(node)) {
-            let what = format!("committed {tx:?}, for which {node} had not voted yes");
+            let what =
+                format!("committed {tx:?}, although {node} had not reported that it was ready");
             return Err(place.violates(&what, &[]));
         }
     }
@@ -143,7 +144,7 @@ where
                 held.record < place.record && over.is_none_or(|over| over.record > place.record);
             if is_open && let Some(key) = commits.common_key(place.node, tx, other) {
                 let what = format!(
-                    "voted yes on {tx:?}, although {other:?} is still undecided and also writes key {key}"
+                    "voted yes on {tx:?}, although it has not yet learned the outcome of {other:?}, which also writes key {key}"
                 );
                 return Err(place.violates(&what, &[held.record]));
             }

@@ -114,6 +114,25 @@ impl<M: Value> Broadcasts<M> {
         self.alike.get(&fingerprint(msg))?.iter().copied().find(is_next)
     }
 
+    /// Explains that a node lacks one of several equal messages. "Never" would be false if it has delivered another.
+    pub(crate) fn lacks_one_of_several(&self, sent: &Sent<M>, node: NodeId) -> Option<String> {
+        let Sent { by, msg, .. } = sent;
+        let broadcasts =
+            self.sent.iter().filter(|other| (&other.by, &other.msg) == (by, msg)).count();
+        let deliveries =
+            self.delivered(node).filter(|got| (&got.from, &got.msg) == (by, msg)).count();
+        (1..broadcasts).contains(&deliveries).then(|| {
+            let (broadcasts, deliveries) = (crate::times(broadcasts), crate::times(deliveries));
+            format!("node {by} broadcast {msg:?} {broadcasts}, but node {node} delivered it only {deliveries}")
+        })
+    }
+
+    /// Returns the text of a message, with its sender if another node has broadcast an equal one.
+    pub(crate) fn told_apart(&self, Sent { by, msg, .. }: &Sent<M>) -> String {
+        let has_namesake = self.sent.iter().any(|other| other.by != *by && other.msg == *msg);
+        if has_namesake { format!("{msg:?} from {by}") } else { format!("{msg:?}") }
+    }
+
     /// Returns the deliveries of the node, in order.
     pub(crate) fn delivered(&self, node: NodeId) -> impl Iterator<Item = &Delivered<M>> {
         self.nodes.get(&node).into_iter().flatten().filter_map(|step| match step {

@@ -118,10 +118,12 @@ impl<M: Value> Link<M> {
     }
 
     fn skipped(&self, from: NodeId, to: NodeId, missing: usize, got: &Delivered<M>) -> Violation {
-        let missing = &self.sent[missing];
+        let is_repetition = self.position(&self.sent[missing].msg, 0) != Some(missing);
+        let (missing, which) =
+            (&self.sent[missing], if is_repetition { "a repetition of " } else { "" });
         Violation {
             explanation: format!(
-                "at {} node {to} delivered {:?} from {from} before {:?}, which {from} had sent earlier",
+                "at {} node {to} delivered {:?} from {from} before {which}{:?}, which {from} had sent earlier",
                 ms(got.at),
                 got.msg,
                 missing.msg

@@ -34,6 +34,11 @@ where
     passed_on(trace, |_| fan_out)
 }
 
+/// Words a number of nodes that is too small.
+fn how_many(nodes: usize) -> String {
+    if nodes == 0 { "none".into() } else { format!("only {nodes}") }
+}
+
 fn passed_on<V, M: Value>(trace: &Trace<V>, fan_out: impl Fn(&Sent<M>) -> usize) -> Verdict
 where
     V: Terms<Request = Broadcast<M>, Indication = Deliver<M>>,
@@ -52,15 +57,16 @@ where
             let told = NodeId::all(trace.nodes).filter(|to| *to != node && is_told(to)).count();
             if let Some(missed) = lacking.iter().find(|to| told < wanted && !is_told(to)) {
                 return broken(format!(
-                    "node {node} passed {msg:?} on to {told} of the other nodes instead of {wanted}, and {missed} never delivered it"
+                    "node {node} passed {msg:?} on to {} of the other nodes instead of {wanted}, and {missed} never delivered it",
+                    how_many(told)
                 ));
             }
         }
         let reached = view.nodes.len() - lacking.len();
         if is_faultless && (1..=wanted).contains(&reached) {
             return broken(format!(
-                "no packet was lost, but only {} of the other nodes delivered {msg:?} from {}, instead of at least {wanted}",
-                reached - 1,
+                "no packet was lost, but {} of the other nodes delivered {msg:?} from {}, instead of at least {wanted}",
+                how_many(reached - 1),
                 sent.by
             ));
         }

@@ -114,8 +114,12 @@ where
                 continue;
             }
             if may_miss == 0 {
-                let explanation =
-                    format!("{:?} is committed, but node {node} never delivers it", sent.msg);
+                let explanation = view.lacks_one_of_several(sent, node).unwrap_or_else(|| {
+                    format!(
+                        "{} is committed, but node {node} never delivers it",
+                        view.told_apart(sent)
+                    )
+                });
                 return Err(Violation { explanation, records: vec![sent.record] });
             }
             may_miss -= 1;

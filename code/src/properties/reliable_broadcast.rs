@@ -49,14 +49,14 @@ where
         if copies.len() > sent {
             return Err(Violation {
                 explanation: format!(
-                    "node {node} delivered {:?} from {} {}, but it was {}",
+                    "node {node} delivered {:?} from {} {}, but {}",
                     got.msg,
                     got.from,
                     crate::times(copies.len()),
                     if sent == 0 {
-                        "never broadcast".to_string()
+                        format!("{} never broadcast it", got.from)
                     } else {
-                        format!("broadcast only {}", crate::times(sent))
+                        format!("it was broadcast only {}", crate::times(sent))
                     }
                 ),
                 records: copies,
@@ -78,7 +78,7 @@ where
     let view = Broadcasts::of(trace);
     for (number, sent) in (0..).zip(&view.sent) {
         if view.is_correct(sent.by) && !view.has(sent.by, number) {
-            return Err(never_delivered(sent, sent.by));
+            return Err(never_delivered(&view, sent, sent.by));
         }
     }
     Ok(())
@@ -108,7 +108,7 @@ where
     let view = Broadcasts::of(trace);
     for (number, sent) in (0..).zip(&view.sent).filter(|(_, sent)| view.is_correct(sent.by)) {
         if let Some(node) = view.correct().find(|&node| !view.has(node, number)) {
-            return Err(never_delivered(sent, node));
+            return Err(never_delivered(&view, sent, node));
         }
     }
     Ok(())
@@ -123,29 +123,26 @@ pub(crate) fn agreement_with<M: Value>(
     for (by, got) in view.deliveries().filter(|(node, _)| counts(*node)) {
         let Some(number) = got.sent else { continue }; // made up: reported by another property
         if let Some(node) = view.correct().find(|&node| !view.has(node, number)) {
-            return Err(Violation {
-                explanation: format!(
-                    "node {by} delivered {:?} from {} at {}, but node {node} never did",
-                    got.msg,
-                    got.from,
-                    ms(got.at)
-                ),
-                records: vec![got.record],
-            });
+            let explanation =
+                view.lacks_one_of_several(&view.sent[number], node).unwrap_or_else(|| {
+                    let (msg, from, at) = (&got.msg, got.from, ms(got.at));
+                    format!(
+                        "node {by} delivered {msg:?} from {from} at {at}, but node {node} never did"
+                    )
+                });
+            return Err(Violation { explanation, records: vec![got.record] });
         }
     }
     Ok(())
 }
 
-fn never_delivered<M: Value>(sent: &Sent<M>, node: NodeId) -> Violation {
+fn never_delivered<M: Value>(view: &Broadcasts<M>, sent: &Sent<M>, node: NodeId) -> Violation {
     let who = if sent.by == node { "it".to_string() } else { format!("node {node}") };
-    Violation {
-        explanation: format!(
-            "node {} broadcast {:?} at {}, but {who} never delivered that message",
-            sent.by,
-            sent.msg,
-            ms(sent.at)
-        ),
-        records: vec![sent.record],
-    }
+    let explanation = view.lacks_one_of_several(sent, node).unwrap_or_else(|| {
+        let (by, msg, at) = (sent.by, &sent.msg, ms(sent.at));
+        let has_namesake = view.delivered(node).any(|got| got.msg == *msg);
+        let which = if has_namesake { format!("{by}'s message") } else { "that message".into() };
+        format!("node {by} broadcast {msg:?} at {at}, but {who} never delivered {which}")
+    });
+    Violation { explanation, records: vec![sent.record] }
 }

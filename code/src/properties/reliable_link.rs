@@ -48,13 +48,13 @@ where
             if copies.len() > sent {
                 return Err(Violation {
                     explanation: format!(
-                        "node {to} delivered {:?} from {from} {}, but it was {}",
+                        "node {to} delivered {:?} from {from} {}, but {}",
                         delivered.msg,
                         crate::times(copies.len()),
                         if sent == 0 {
-                            "never sent".to_string()
+                            format!("{from} never sent it to {to}")
                         } else {
-                            format!("sent only {}", crate::times(sent))
+                            format!("it was sent only {}", crate::times(sent))
                         }
                     ),
                     records: copies,
@@ -101,10 +101,16 @@ where
             let needed = all_sent.iter().filter(|&&record| record >= sent.record).count();
             let got = delivered.iter().filter(|&&record| record > sent.record).count();
             if got < needed {
-                return Err(Violation {
-                    explanation: undelivered(from, to, &sent.msg, needed, got),
-                    records: vec![sent.record],
-                });
+                // An equal message that was delivered earlier would make "never" false.
+                let explanation = if delivered.len() > got {
+                    let (msg, at) = (&sent.msg, ms(trace.records[sent.record as usize].at));
+                    format!(
+                        "node {from} sent {msg:?} to {to} again at {at}, but {to} did not deliver every repetition"
+                    )
+                } else {
+                    undelivered(from, to, &sent.msg, needed, got)
+                };
+                return Err(Violation { explanation, records: vec![sent.record] });
             }
         }
     }
