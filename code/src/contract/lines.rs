@@ -31,6 +31,7 @@ pub struct Noted {
 thread_local! {
     static NOTES: Cell<Option<Vec<Noted>>> = const { Cell::new(None) };
     static LISTENS: Cell<bool> = const { Cell::new(false) };
+    static ON_HANDLER: Cell<Option<fn(&'static str)>> = const { Cell::new(None) };
     static STACKS: Cell<Option<Vec<Backtrace>>> = const { Cell::new(None) };
 }
 
@@ -81,5 +82,19 @@ pub fn pass_on(note: Noted) {
     if let Some(mut stacks) = STACKS.take() {
         stacks.push(Backtrace::force_capture());
         STACKS.set(Some(stacks));
+    }
+}
+
+/// Has `tell` called with the name of each handler that one layer of a stack makes the other call, on this thread.
+#[doc(hidden)]
+pub fn follow_handlers(tell: fn(&'static str)) {
+    ON_HANDLER.set(Some(tell));
+}
+
+/// Notes that a stack calls a handler.
+#[inline(never)]
+pub(crate) fn enter(handler: &'static str) {
+    if let Some(tell) = ON_HANDLER.get() {
+        tell(handler);
     }
 }

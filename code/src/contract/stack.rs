@@ -76,6 +76,8 @@ where
         match effect {
             Effect::Request(request) => {
                 let request = <L::Implements as AtLeast<U::Uses>>::request(request);
+                #[cfg(feature = "lines")]
+                crate::lines::enter("on_request");
                 self.down.run(ctx.env, |ctx| self.lower.on_request(request, ctx));
                 return Side::Lower;
             }
@@ -94,6 +96,8 @@ where
             Effect::Request(request) => ctx.request(request),
             Effect::Indicate(indication) => {
                 let indication = <L::Implements as AtLeast<U::Uses>>::indication(indication);
+                #[cfg(feature = "lines")]
+                crate::lines::enter("on_receive");
                 self.up.run(ctx.env, |ctx| self.upper.on_receive(indication, ctx));
                 return Side::Upper;
             }

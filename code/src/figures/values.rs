@@ -7,13 +7,17 @@ use crate::Style;
 use crate::label::cut;
 use contract::node::{MICROS, MILLIS, NodeId};
 use simulator::clock::EPOCH;
-use simulator::printed::{Form, Printed};
+use simulator::printed::{Form, Printed, mentions};
 use simulator::trace::{Text, Trace, What};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// The numbers that count as times of day.
 const OF_DAY: Range<i128> = EPOCH as i128 / 2..EPOCH as i128 * 2;
+/// A greater number that is not round is a hash, unless it is a time of day within this distance from the start of the run.
+const THREE_YEARS: i128 = 3 * 365 * 86_400 * 1_000_000_000;
+/// The keys that follow `z` in a workload.
+const FURTHER_KEYS: Range<char> = '\u{4E00}'..'\u{9FFF}';
 /// Times have this many decimals of a millisecond, unless two of them would then look the same.
 const DECIMALS: u32 = 2;
 const EXACT: u32 = 6;
@@ -24,8 +28,11 @@ pub struct Values {
     names: Vec<String>,
     /// The numbers in the requests, which are the application's data.
     data: BTreeSet<i128>,
+    /// Those keys of the requests that are among the [`FURTHER_KEYS`].
+    keys: BTreeSet<char>,
     /// The names of the fields that hold durations.
     durations: BTreeSet<String>,
+    has_drift: bool,
     decimals: u32,
 }
 
@@ -37,11 +44,15 @@ impl Values {
         style: &Style,
     ) -> Self {
         let (mut data, mut texts) = (BTreeSet::new(), states.collect::<Vec<_>>());
-        let mut waits = Vec::new();
+        let (mut waits, mut keys) = (Vec::new(), BTreeSet::new());
         for record in &trace.records {
             match &record.what {
                 What::Request { request, .. } => {
                     data.extend(numbers(request).into_iter().map(|(_, number)| number));
+                    // The characters of a text must stay single characters.
+                    if !mentions(request, "Insert") {
+                        keys.extend(request.chars().filter(|key| FURTHER_KEYS.contains(key)));
+                    }
                 }
                 What::Send { packet: text, .. } | What::Deliver { indication: text } => {
                     texts.push(text);
@@ -55,7 +66,10 @@ impl Values {
         // A name with a role, such as "B (coordinator)", is too long for a value.
         let names = style.names.iter().map(|it| it.split(" (").next().unwrap_or(it).to_owned());
         let (names, durations) = (names.collect(), BTreeSet::new());
-        let mut values = Values { names, data, durations, decimals: DECIMALS };
+        let drifts =
+            |what: &What<Text>| matches!(what, What::Clock { clock } if clock.drift_ppm != 0);
+        let has_drift = trace.records.iter().any(|record| drifts(&record.what));
+        let mut values = Values { names, data, keys, durations, has_drift, decimals: DECIMALS };
         let all: BTreeSet<_> = texts.into_iter().flat_map(numbers).collect();
         let evident = all.iter().filter(|(key, it)| is_field(key) && values.is_duration(*it));
         values.durations = evident.map(|(key, _)| (*key).to_owned()).collect();
@@ -87,7 +101,44 @@ impl Values {
         written
     }
 
+    /// Rewrites the value of a field, whose name can tell that a number is a time.
+    #[doc(hidden)]
+    pub fn in_field(&self, field: &str, text: &str) -> String {
+        let written = self.written(&format!("{field}: {text}"));
+        written.split_once(": ").map_or_else(String::new, |(_, value)| value.to_owned())
+    }
+
+    /// Rewrites only the hashes and the keys in a sentence, so that a reader can say them.
+    #[doc(hidden)]
+    pub fn pronounceable(&self, text: &str) -> String {
+        let (mut written, mut rest) = (String::new(), text);
+        while let Some((token, after)) = first_token(rest) {
+            written += &self.shortened(token).unwrap_or_else(|| token.to_owned());
+            rest = after;
+        }
+        written
+    }
+
+    /// Writes a hash as `#3fa2`, and a key beyond `z` as `k26`.
+    fn shortened(&self, word: &str) -> Option<String> {
+        if let Ok(number) = word.parse() {
+            return self.is_hash(number).then(|| format!("#{:04x}", number & 0xffff));
+        }
+        let key =
+            word.trim_matches('\'').parse::<char>().ok().filter(|key| self.keys.contains(key))?;
+        Some(format!("k{}", u32::from(key) - u32::from(FURTHER_KEYS.start)))
+    }
+
+    fn is_hash(&self, number: i128) -> bool {
+        let is_round = number % i128::from(MICROS) == 0 || number == u64::MAX.into();
+        let is_recent = (number - i128::from(EPOCH)).abs() < THREE_YEARS;
+        number > THREE_YEARS && !is_round && !is_recent && !self.data.contains(&number)
+    }
+
     fn word(&self, key: &str, word: &str) -> Option<String> {
+        if let Some(short) = self.shortened(word) {
+            return Some(short);
+        }
         if let Ok(number) = word.parse() {
             return Some(in_ms(self.time(key, number)?, self.decimals));
         }
@@ -97,10 +148,17 @@ impl Values {
 
     /// Returns the duration for which a number in this field stands. That of a time of day counts from the start of the run.
     fn time(&self, key: &str, number: i128) -> Option<i128> {
+        if self.is_hash(number) {
+            return None;
+        }
         if OF_DAY.contains(&number) {
             return Some(number - i128::from(EPOCH));
         }
-        let is_in_field = self.durations.contains(key) && number.abs() < OF_DAY.start;
+        // The readings of a clock that drifts are not round, but no count in a run is as great as they are.
+        let is_reading =
+            number >= i128::from(MILLIS) && number < THREE_YEARS && !self.data.contains(&number);
+        let is_in_field = (self.durations.contains(key) || is_reading && self.has_drift)
+            && number.abs() < OF_DAY.start;
         (is_in_field || self.is_duration(number)).then_some(number)
     }
 

@@ -18,6 +18,8 @@ interface Verdict {
     headline: string;
     /** The sentence of the guarantee that `run` breaks. */
     broken?: string;
+    /** The handler that does not return. */
+    handler?: string;
     /** Further sentences, such as advice. */
     remarks?: string[];
     /** Lines that are at fault: those of a panic, or of the compiler's errors. */
@@ -46,6 +48,8 @@ interface CodePlace {
 interface VerdictStep {
     name: string;
     about?: string;
+    /** Its label if it fails. Its name may be a guarantee that holds. */
+    failure?: string;
     is: "not graded" | "running" | "passed" | "not fully tried" | "failed";
 }
 
@@ -76,9 +80,15 @@ interface JudgedRun {
     marked: number[];
     /** Whether the violation is that something never happens, so that it shows at the end of the run. */
     isStandstill?: boolean;
-    /** The page sets these: whether the violation is that the run is not linearizable, or a panic, and whether this is the original's run. */
+    /** How long the judge has waited for that, as a sentence. */
+    waited?: string;
+    /** Whether the violation is that the run is not linearizable. */
     isHistory?: boolean;
-    endsInPanic?: boolean;
+    /** What the marked event does, if the run cannot be finished: it panics, it does not end, or it is one of a flood. */
+    accident?: "panic" | "endless" | "flood";
+    /** The faults and the late packets without any of which the run keeps the guarantee. Only a judge that compares finds them. */
+    needed?: number[];
+    /** Whether this is the original's run. The page sets it. */
     isOriginal?: boolean;
     /** The events and faults on which the violation depends, if the judge knows them. */
     main?: number[];

@@ -89,7 +89,7 @@ impl Results {
                 None if running == Some(index) => "running",
                 None => "not graded",
             };
-            output::Step { name: step.name, about: step.wanted, is }
+            output::Step { name: step.name, about: step.wanted, failure: step.runs.failure(), is }
         });
         steps.collect()
     }

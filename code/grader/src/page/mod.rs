@@ -6,6 +6,7 @@
 mod accident;
 mod grading;
 pub mod instances;
+mod needed;
 mod original;
 mod output;
 mod printing;

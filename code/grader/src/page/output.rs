@@ -48,6 +48,9 @@ pub(super) struct Verdict {
     pub(super) headline: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) broken: Option<&'static str>,
+    /// The handler that does not return.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) handler: Option<String>,
     pub(super) remarks: Vec<String>,
     pub(super) places: Vec<Place>,
     pub(super) guarantees: Vec<Judged>,
@@ -75,6 +78,7 @@ impl Verdict {
             judge: "thorough",
             headline: capitalised(headline),
             broken: None,
+            handler: None,
             remarks: Vec::new(),
             places: Vec::new(),
             guarantees: Vec::new(),
@@ -128,6 +132,7 @@ pub(super) struct Judged {
 pub(super) struct Step {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
+    pub(super) failure: &'static str,
     pub(super) is: &'static str,
 }
 
@@ -144,6 +149,14 @@ pub(super) struct Progress<'a> {
     pub(super) steps: &'a [Step],
 }
 
+#[derive(Clone, Copy, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Accident {
+    Panic,
+    Endless,
+    Flood,
+}
+
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct JudgedRun {
@@ -157,6 +170,18 @@ pub(super) struct JudgedRun {
     pub(super) printed: Vec<(usize, String)>,
     pub(super) marked: Vec<usize>,
     pub(super) is_standstill: bool,
+    /// How long the judge has waited for what never happens, unless the nodes have come to rest.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) waited: Option<String>,
+    /// Whether the violation is that the run is not linearizable.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_history: bool,
+    /// What the event that is marked does, if the run cannot be finished.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) accident: Option<Accident>,
+    /// The records of the faults and the late packets without any of which the run keeps the guarantee.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) needed: Vec<usize>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) main: Vec<usize>,
     pub(super) effects: Vec<(usize, String, Place)>,

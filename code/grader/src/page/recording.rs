@@ -1,16 +1,19 @@
 //! Turns a run into the data from which a page draws it.
 
-use super::output::{JudgedRun, Place};
+use super::output::{Accident, JudgedRun, Place};
 use super::printing;
 use crate::report::cause::{self, Broken, Details, Edited};
-use crate::report::shown::{Show, ending, most_telling, with_nodes};
+use crate::report::shown::{AT_REST, Show, most_telling, waited, with_nodes};
+use crate::solution::guard::NO_PANIC;
 use crate::verdict::earliest::first_showing;
+use distsys::draw::Style;
 use distsys::draw::explanation::in_words_for_report;
-use distsys::draw::values::abridged;
+use distsys::draw::values::{Values, abridged};
 use distsys::layer::NodeId;
 use distsys::node::ms;
 use distsys::scenarios::{AnyWorld, Run, Scenario};
 use distsys::sim::hand::PendingEvent;
+use distsys::sim::pending::Pending;
 use distsys::sim::{EventId, Fault, Move, Record, Text, Trace, What};
 use distsys::spec::Kind;
 use serde::{Deserialize, Serialize};
@@ -83,10 +86,13 @@ pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Reco
             Ok(recording)
         }
         Part::UntilFatal(length) => {
-            let world = played(scenario, run, length)?;
+            let mut world = played(scenario, run, length)?;
             let mut recording = described(world.trace(), length)?;
             let records = &mut recording.run.trace.records;
-            let fatal = world.pending().into_iter().find_map(|next| first_record(next, records));
+            let fatal = world.pending().into_iter().find_map(|next| {
+                let node = next.node.or_else(|| recovering(&mut *world, &next.id))?;
+                first_record(next, node, records)
+            });
             recording.run.marked = vec![records.len()];
             records.push(fatal.ok_or("it went differently the second time")?);
             Ok(recording)
@@ -147,28 +153,45 @@ fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording
         length = end_of_event(&trace.records, proven);
         trace.records.truncate(length);
     }
-    let style = &scenario.style;
-    let explanation = abridged(&in_words_for_report(&violation.explanation));
-    let mut explanation = with_nodes(&style.as_drawn(&explanation), &trace, style);
-    if let (Some(words), Some(last)) =
-        (explanation.strip_prefix("a node panics"), trace.records.last())
-    {
-        explanation = format!("at {}, node {} panics{words}", ms(last.at), style.name(last.node));
-    }
+    let explanation = match report.error.as_ref().zip(trace.records.last()) {
+        Some((message, last)) if guarantee == NO_PANIC.name => {
+            format!(
+                "at {}, node {} panics: {}",
+                ms(last.at),
+                scenario.style.name(last.node),
+                abridged(message)
+            )
+        }
+        _ => explained(&violation.explanation, &trace, &scenario.style),
+    };
     let cause =
         cause::find(scenario, run, &trace, &Broken { guarantee, cited: &cited, is_liveness });
+    let mut shown = described(scenario, &edited(scenario, run, length)?, run, trace, length)?.run;
+    shown.main = cause.unwrap_or_default().main().to_vec();
+    shown.main.retain(|&record| record < length);
+    shown.marked = cited;
+    shown.is_standstill = is_liveness;
+    shown.is_history = guarantee.ends_with("::linearizable");
+    shown.accident = (guarantee == NO_PANIC.name).then_some(Accident::Panic);
     let remark = if is_liveness {
-        Some(ending(scenario, run)?)
+        shown.waited = waited(scenario, run)?;
+        shown.waited.is_none().then_some(AT_REST)
     } else {
         run.has_late_timers()
-            .then(|| "Some nodes are slow in this run, so their timers can be late.".into())
+            .then_some("Some nodes are slow in this run, so their timers can be late.")
     };
-    let mut run = described(scenario, &edited(scenario, run, length)?, run, trace, length)?.run;
-    run.main = cause.unwrap_or_default().main().to_vec();
-    run.main.retain(|&record| record < length);
-    run.marked = cited;
-    run.is_standstill = is_liveness;
-    Ok(Recording { run, explanation, guarantee: guarantee.into(), remark, panic })
+    let (guarantee, remark) = (guarantee.into(), remark.map(str::to_owned));
+    Ok(Recording { run: shown, explanation, guarantee, remark, panic })
+}
+
+/// Rewrites the explanation of a violation with the words of the picture.
+fn explained(explanation: &str, trace: &Trace<Text>, style: &Style) -> String {
+    let explanation = style.as_drawn(&abridged(&in_words_for_report(explanation)));
+    Values::of(trace, std::iter::empty(), style).pronounceable(&with_nodes(
+        &explanation,
+        trace,
+        style,
+    ))
 }
 
 /// Describes the events that begin within the first `length` records of a trace.
@@ -196,6 +219,10 @@ fn described(
         printed: Vec::new(),
         marked: Vec::new(),
         is_standstill: false,
+        waited: None,
+        is_history: false,
+        accident: None,
+        needed: Vec::new(),
         main: Vec::new(),
         effects: Vec::new(),
     };
@@ -254,13 +281,23 @@ fn start_of_flood(records: &[Record<Text>]) -> usize {
     spans.position(|span| span <= 10 * last).unwrap_or(0)
 }
 
-/// Returns the record with which a pending event would begin, if it calls a handler.
-fn first_record(event: PendingEvent, records: &[Record<Text>]) -> Option<Record<Text>> {
-    let PendingEvent { id, due, node, what: text } = event;
-    // A recovery is the only fault with a handler.
-    let recovering =
-        || records.iter().map(|it| it.node).find(|&it| text == format!("{:?}", Fault::Recover(it)));
-    let node = node.or_else(recovering).filter(|&node| !is_paused(node, records))?;
+/// Returns the node that a pending event recovers. No other fault has a handler.
+fn recovering(world: &mut dyn AnyWorld, id: &EventId) -> Option<NodeId> {
+    let (_, pending) = world.simulator()?.agenda.iter().find(|(_, pending)| pending.id() == *id)?;
+    let Pending::Fault { fault, .. } = pending else { return None };
+    if let Fault::Recover(node) = **fault { Some(node) } else { None }
+}
+
+/// Returns the record with which a pending event at a node would begin, unless the node is paused.
+fn first_record(
+    event: PendingEvent,
+    node: NodeId,
+    records: &[Record<Text>],
+) -> Option<Record<Text>> {
+    let PendingEvent { id, due, what: text, .. } = event;
+    if is_paused(node, records) {
+        return None;
+    }
     let what = match id {
         EventId::Start(_) => What::Start,
         EventId::Packet(id) => What::Receive { id, packet: text },

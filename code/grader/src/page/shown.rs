@@ -82,6 +82,10 @@ fn broken(
     verdict.allow_replay(runner.index(), run);
     if runner.compares() && *guarantee != SAME_AGAIN {
         show_original(&mut verdict, runner, run, guarantee);
+        if let Some(shown) = &mut verdict.run {
+            let answer = runner.witness(&Question::Faults(run.clone(), guarantee.name.into()));
+            shown.needed = answer.map(|ending| ending.needed).unwrap_or_default();
+        }
     }
     verdict
 }

@@ -2,11 +2,19 @@
 
 use super::original::{Original, same_runs};
 use super::recording::{self, Part, Recording};
-use super::{Runner, output, printing};
+use super::{Runner, needed, output, printing};
 use crate::solution::limits;
 use crate::trials::watched::watched;
 use distsys::scenarios::{Run, Scenario};
 use serde::{Deserialize, Serialize};
+use std::cell::Cell;
+
+/// The number of calls of handlers that are reported within one event. Two layers may call each other without end.
+const MOST_HANDLERS: usize = 200;
+
+thread_local! {
+    static HANDLERS_LEFT: Cell<usize> = const { Cell::new(0) };
+}
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) enum Question {
@@ -19,6 +27,8 @@ pub(super) enum Question {
         records: usize,
         guarantee: String,
     },
+    /// Finds the faults that a run needs to break the guarantee with this name.
+    Faults(Run, String),
     /// Compares the reader's code with the original in many runs.
     Compare,
 }
@@ -27,7 +37,10 @@ pub(super) enum Question {
 enum News {
     /// The run has this many records, and its next event begins.
     Event(usize),
+    /// A stack calls this handler within the current event.
+    Handler(String),
     Printed(String),
+    Needed(Vec<usize>),
     Recorded(Result<Box<Recording>, String>),
     /// The reader's code has behaved as the original in all of this many runs.
     Same(usize),
@@ -66,7 +79,10 @@ pub(super) struct Ending {
     pub(super) records: Option<usize>,
     /// What that event printed.
     pub(super) printed: String,
+    /// The last handler that it called, unless that is the one with which it began.
+    pub(super) handler: Option<String>,
     pub(super) death: Option<Death>,
+    pub(super) needed: Vec<usize>,
     recording: Option<Result<Box<Recording>, String>>,
     pub(super) same_runs: Option<usize>,
 }
@@ -77,7 +93,9 @@ impl Ending {
         let mut ending = Ending {
             records: None,
             printed: String::new(),
+            handler: None,
             death,
+            needed: Vec::new(),
             recording: None,
             same_runs: None,
         };
@@ -86,7 +104,10 @@ impl Ending {
                 News::Event(records) => {
                     ending.records = Some(records);
                     ending.printed.clear();
+                    ending.handler = None;
                 }
+                News::Handler(name) => ending.handler = Some(name),
+                News::Needed(records) => ending.needed = records,
                 News::Printed(text) => ending.printed += &text,
                 News::Recorded(recording) => ending.recording = Some(recording),
                 News::Same(runs) => ending.same_runs = Some(runs),
@@ -124,6 +145,7 @@ pub(super) fn answer(
         Question::Follow(run) => {
             limits::allow_in_all(limits::seconds_for(scenario, &run));
             printing::begin_event(tell_printed);
+            distsys::lines::follow_handlers(tell_handler);
             watch(tell_event);
             let _ = run.permanently_broken(scenario);
         }
@@ -131,6 +153,10 @@ pub(super) fn answer(
         Question::RecordOriginal { run, records, guarantee } => {
             let record = |it| recording::of_original((scenario, &it), &run, records, &guarantee);
             tell(original().map_err(str::to_owned).and_then(record));
+        }
+        Question::Faults(run, guarantee) => {
+            let records = needed::faults(scenario, &run, &guarantee).unwrap_or_default();
+            output::say("news", &News::Needed(records));
         }
         Question::Compare => {
             if let Ok(Ok(Some(runs))) = original().map(|it| same_runs(scenario, &it)) {
@@ -142,9 +168,17 @@ pub(super) fn answer(
 
 fn tell_event(records: usize) {
     output::say("news", &News::Event(records));
+    HANDLERS_LEFT.set(MOST_HANDLERS);
     printing::begin_event(tell_printed);
 }
 
 fn tell_printed(text: &str) {
     output::say("news", &News::Printed(text.to_owned()));
+}
+
+fn tell_handler(name: &'static str) {
+    if let Some(left) = HANDLERS_LEFT.get().checked_sub(1) {
+        HANDLERS_LEFT.set(left);
+        output::say("news", &News::Handler(name.to_owned()));
+    }
 }

@@ -105,18 +105,23 @@ pub fn most_telling<'a>(
     Some((own.0, simpler.unwrap_or(own).1))
 }
 
-/// Says how long the grader waits for something that never happens in this run.
+pub(crate) const AT_REST: &str = "In the end, no packet is in flight and no timer is set.";
+
+/// Says how a run ends in which something never happens.
 pub(crate) fn ending(scenario: &Scenario, run: &Run) -> Result<String, String> {
+    Ok(waited(scenario, run)?.unwrap_or_else(|| AT_REST.to_string()))
+}
+
+/// Says how long the grader waits in such a run, unless the nodes come to rest.
+pub(crate) fn waited(scenario: &Scenario, run: &Run) -> Result<Option<String>, String> {
     let mut world = scenario.open(run)?;
     run.finish(&mut *world)?;
     let (end, reason) = match run.wait_in_vain(&mut *world) {
         Ok(end) => (end, ""),
         Err(_) => (world.now(), ", and then the run had too many events or a node failed"),
     };
-    if world.pending().is_empty() {
-        return Ok("In the end, no packet is in flight and no timer is set.".to_string());
-    }
-    Ok(format!("The grader let the run go on until {} ms{reason}.", end / MILLIS))
+    let says = || format!("The grader let the run go on until {} ms{reason}.", end / MILLIS);
+    Ok((!world.pending().is_empty()).then(says))
 }
 
 /// Returns the trace of the first events of a run.

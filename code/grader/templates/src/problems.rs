@@ -13,7 +13,7 @@ const CALM: Step = step(
 );
 const LOSSY: Step = step(
     "survives the network",
-    "The guarantees hold if messages are late or overtake each other, and if they are lost or duplicated where the problem allows that.",
+    "The guarantees hold if messages are late or overtake each other, and if they are lost or duplicated, or clocks drift, where the problem allows that.",
     (Runs::Lossy, Judged::All),
     &[],
     "",

@@ -5,6 +5,8 @@ use distsys::node::NodeId;
 use distsys::sim::printed::{Form, Printed};
 use serde::Serialize;
 
+use crate::wording::without_structs;
+
 /// A field of a state. Its value reads `open`, the `items` with commas between them, and `close`.
 #[derive(Serialize)]
 pub(crate) struct Field {
@@ -23,11 +25,11 @@ pub(crate) fn of(state: &str, values: &Values) -> Vec<Field> {
     let mut fields = split(state);
     for Field { name, items, printed, .. } in &mut fields {
         *printed = items.join(", ");
-        // The name of its field can tell that a number is a time.
-        let key = format!("{}: ", name.rsplit('.').next().unwrap_or_default());
+        let field = name.rsplit('.').next().unwrap_or_default();
         for item in items {
-            let written = values.written(&format!("{key}{item}"));
-            *item = written.split_once(": ").map_or_else(String::new, |(_, it)| it.to_owned());
+            // An item of a map is no value by itself.
+            let map = without_structs(&format!("{{{item}}}"));
+            *item = values.in_field(field, &map[1..map.len() - 1]);
         }
     }
     fields

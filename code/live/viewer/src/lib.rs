@@ -7,6 +7,7 @@ mod buffers;
 mod fields;
 mod looks;
 mod run;
+mod wording;
 
 use std::cell::RefCell;
 
@@ -29,6 +30,8 @@ enum Question {
     Diagram { prefix: String, start: usize, end: usize, everything: bool, width: i32 },
     /// These values or sentences, with the run's names and with times as durations.
     Written(Vec<String>),
+    /// The parts in which these two values differ, written in the same way.
+    Contrast(String, String),
     /// The board after this many records.
     Board { records: usize },
 }
@@ -46,6 +49,12 @@ fn answered(question: Question, opened: &mut Option<Run>) -> Result<String, Stri
         }
         (Question::Written(texts), Some(run)) => {
             json(&Vec::from_iter(texts.iter().map(|text| run.values.written(text))))
+        }
+        (Question::Contrast(one, other), Some(run)) => {
+            let written = |[field, one, other]: [String; 3]| {
+                [run.values.in_field(&field, &one), run.values.in_field(&field, &other), field]
+            };
+            json(&Vec::from_iter(wording::contrast(&one, &other).into_iter().map(written)))
         }
         (Question::Board { records }, Some(run)) => json(&run.board(records)),
         (_, None) => Err("no run is open".to_string()),

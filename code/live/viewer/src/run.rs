@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use distsys::draw::logs::Log;
 use distsys::draw::story::{Story, Times};
 use distsys::draw::values::{Values, abridged};
 use distsys::draw::{Layers, Show, Style, Text, Trace, transcript};
@@ -19,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use crate::buffers::{self, PrintedState};
 use crate::fields::{self, Field};
 use crate::looks;
+use crate::wording::without_structs;
 
 /// The number of characters at which a label is cut. Long ones are broken into lines.
 const LONGEST_LABEL: usize = 60;
@@ -83,8 +85,9 @@ pub(crate) struct Overview<'a> {
     times: Vec<String>,
     /// The sentence of each record, without its time.
     sentences: Vec<Option<String>>,
-    /// The request or the packet of each record, without the headers of lower layers.
-    values: Vec<Option<String>>,
+    /// The request, the packet or the write of each record as the node prints it, without the headers of lower layers.
+    contents: Vec<Option<String>>,
+    has_board: bool,
     /// The fields of each state.
     fields: Vec<Vec<Field>>,
 }
@@ -132,7 +135,8 @@ impl Run {
             hidden: self.hidden(),
             sentences: self.sentences(format),
             times,
-            values: self.values_of_records(),
+            contents: self.contents(),
+            has_board: self.board.is_some(),
             fields: self
                 .states
                 .iter()
@@ -163,18 +167,43 @@ impl Run {
 
     pub(crate) fn board(&self, records: usize) -> Option<String> {
         let records = if self.is_board_fixed { usize::MAX } else { records };
+        if self.has_only_empty_logs(records) {
+            return None;
+        }
         // Raft's second picture has the roles, which the stage shows as well.
         self.board?.after(records, &self.trace, &self.stage.scenes, &self.style).into_iter().next()
     }
 
-    fn values_of_records(&self) -> Vec<Option<String>> {
+    /// Returns whether the nodes have logs, and none has had an entry within this many records.
+    fn has_only_empty_logs(&self, records: usize) -> bool {
+        let logs =
+            self.trace.records.iter().enumerate().filter_map(|(index, record)| {
+                match &record.what {
+                    What::Facts { facts } => Some((index, Log::of("", facts)))
+                        .filter(|(_, log)| log.commit_length.is_some()),
+                    _ => None,
+                }
+            });
+        let mut logs = logs.peekable();
+        logs.peek().is_some() && logs.all(|(index, log)| index >= records || log.entries.is_empty())
+    }
+
+    fn contents(&self) -> Vec<Option<String>> {
         let story = Story::unfolded(&self.trace, &self.style);
-        let value = |record: &Record<Text>| match &record.what {
-            What::Request { request, .. } => Some(self.values.written(request)),
-            What::Receive { packet, .. } => Some(self.values.written(story.shown(packet))),
+        let content = |record: &Record<Text>| match &record.what {
+            What::Request { request: text, .. } | What::Deliver { indication: text } => {
+                Some(text.clone())
+            }
+            What::Send { packet, .. } | What::Receive { packet, .. } => {
+                Some(story.shown(packet).to_owned())
+            }
+            What::Store { changes } => {
+                let changes: Vec<_> = changes.iter().map(|change| without_layers(change)).collect();
+                Some(format!("[{}]", changes.join(", ")))
+            }
             _ => None,
         };
-        self.trace.records.iter().map(value).collect()
+        self.trace.records.iter().map(content).collect()
     }
 
     fn hidden(&self) -> BTreeSet<usize> {
@@ -231,7 +260,9 @@ impl Run {
             }
             // A label leaves out the names of fields, without which a stored state says nothing.
             What::Store { changes } => {
-                let changes = changes.iter().map(|it| self.values.written(without_layers(it)));
+                let changes = changes
+                    .iter()
+                    .map(|it| self.values.written(&without_structs(without_layers(it))));
                 format!("{node} stores {}", changes.collect::<Vec<_>>().join(", "))
             }
             What::CancelTimer { timer } => format!("{node} cancels {}", named(timer)),

@@ -7,3 +7,6 @@ use crate::layer::{Effect, Layer};
 pub fn note<L: Layer>(effect: &Effect<L>) {
     program::guest::host::note(std::any::type_name::<L>(), effect);
 }
+
+/// Does nothing: only the judge's own stacks say which handler they call.
+pub fn enter(_: &'static str) {}

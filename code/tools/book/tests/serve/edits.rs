@@ -192,9 +192,20 @@ fn an_endless_loop_names_its_event_and_keeps_what_was_printed() {
         "print!(\"got {{number}}\"); while number > self.next_received[from] {{}} {BUFFERS}"
     );
     let verdict = Edit::of("fifo_link", &[(BUFFERS, &waits)])
-        .expect("accident", "never returns when B receives");
+        .expect("accident", "`on_receive` never returns");
     let last = list(&verdict["run"]["trace"]["records"]).len() - 1;
     assert_eq!(list(&verdict["run"]["printed"]).last().unwrap()[0], last);
+}
+
+#[test]
+fn an_endless_loop_is_found_in_a_handler_that_the_layer_below_calls() {
+    let edit = Edit::of(
+        "fifo_broadcast",
+        &[("self.next(from) {", "self.buffer.get(&(from, seq)).cloned() {")],
+    );
+    let verdict = edit.expect("accident", "`on_receive`");
+    let last = list(&verdict["run"]["trace"]["records"]).last().unwrap();
+    assert!(last["what"]["Request"].is_object(), "{last}");
 }
 
 #[test]

@@ -64,7 +64,8 @@ pub(super) fn edits(page: &Document, cache: &Cache<'_>) -> Result<Edits> {
 fn editor(starter: &Starter) -> String {
     let steps = starter.template.steps.iter().map(|it| {
         format!(
-            "<li><strong>{}</strong> <span>{}</span></li>",
+            "<li data-failure=\"{}\"><strong>{}</strong> <span>{}</span></li>",
+            it.runs.failure(),
             literal(it.name),
             literal(it.wanted)
         )
