@@ -37,7 +37,7 @@ class PythonEvents {
 
     /** Shows the event at which the lab opens. The list must be in the page by now, so that it can scroll. */
     start() {
-        const marked = this.#events.findIndex(({ isMarked }) => isMarked);
+        const marked = this.#events.findLastIndex(({ isMarked }) => isMarked);
         void this.#show(Math.max(0, marked));
     }
 

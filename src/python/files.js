@@ -6,7 +6,8 @@
 /** The name, size and SHA-256 of a file. @typedef {[string, number, string]} PyodideFile */
 /** Pyodide's folder, as a path in this site or as the address of another, and its files. @typedef {{ folder: string | null, files: PyodideFile[] }} PyodideManifest */
 
-const NO_PYODIDE = "This copy of the notebook has no Pyodide, which runs Python in the page. Press Download to be graded in a terminal instead.";
+const NO_PYODIDE = "This copy of the notebook has no Pyodide, which runs Python in the page. Press Download to be graded in a terminal instead. "
+    + "If the copy is your own, `cargo book serve` fetches Pyodide.";
 
 /** The files of a lab, in order, without those of its engine: in the sandbox, Python plays the runs. */
 const PYTHON_LAB = [...labFiles().chapter, ...labFiles().lab].filter((name) => name !== "unpack" && name !== "engine");

@@ -14,7 +14,8 @@ class PythonProject {
         this.result = new PythonResult(this.editor, this.sandbox, this.isProblem);
         this.report = this.result.report;
         /** @type {VerdictStep[]} */
-        this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about] }) => ({ name: name.textContent, about: about.textContent, is: "not graded" }));
+        this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about], dataset: { failure } }) =>
+            ({ name: name.textContent, about: about.textContent, failure, is: "not graded" }));
         this.report.clear(this.steps);
         this.grader = button(this.isProblem ? "Run" : "Grade", () => void this.grade(), { class: "lab-button python-grade", title: "Ctrl+Enter" });
         this.stopper = button("Stop", () => this.sandbox.stop(), { disabled: true });

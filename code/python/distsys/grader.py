@@ -108,6 +108,8 @@ class Grader:
         self.run = result["run"]
         self.end = nanoseconds(handlers.moment[0]) if handlers.moment else 0
         report.has_breakpoint = self.has_breakpoint
+        if handlers.raised and handlers.is_wrong_call:
+            report.ask = ""
         if not report.passed:
             report.remarks = reading.aliases(handlers.tree) + [it.remark for it in self.journal if it.remark][:1]
         return asdict(report)

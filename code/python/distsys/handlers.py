@@ -57,6 +57,7 @@ class Handlers:
         self.running: Call | None = None
         #: The message and the lines of the last exception.
         self.raised: tuple[str, list[int]] | None = None
+        self.is_wrong_call = False
         self.last_sending_line: int | None = None
         #: The time of the current event, whether it is listed and marked, and its number, while calls are written to the journal.
         self.moment: tuple[str, bool, bool, int] | None = None
@@ -97,6 +98,7 @@ class Handlers:
                 raise now.ending from None
             lines = mistakes.lines_of(error) or [line_of(call.part, self.tree) or line_of(self.node.__name__, self.tree) or 1]
             self.raised = mistakes.message_of(error, node), lines
+            self.is_wrong_call = mistakes.is_wrong_call(error)
             return {"Raised": [self.raised[0], lines[0]]}, b""
 
     def _snapshot(self, call: Call, node: Node) -> bytes:

@@ -2,12 +2,24 @@
 
 import difflib
 import linecache
+import re
 import sys
 import traceback
 from types import FrameType
 
 #: The name of the reader's file, as Python's frames have it.
 file = "main.py"
+
+_ONE_VALUE = "A packet is one value. To send several, put them into a tuple"
+_FORMS = {
+    "send": f'{_ONE_VALUE}, as in `self.send(to, ("Key", number))`.',
+    "broadcast": f'{_ONE_VALUE}, as in `self.broadcast(("Key", number))`.',
+    "set_timer": 'A timer has a name and a duration in ms, as in `self.set_timer("retry", 100)`.',
+    "cancel_timer": 'It takes the name of the timer, as in `self.cancel_timer("retry")`.',
+    "store": 'It takes a key and a value, as in `self.store("count", self.count)`.',
+    "choose": "It takes one list, as in `self.choose(self.nodes)`.",
+    "answer": 'It takes the name of the answer and its values, as in `self.answer("Total", 3)`.',
+}
 
 
 class Mistake(Exception):
@@ -84,12 +96,23 @@ def message_of(error: BaseException, node: object = None) -> str:
     if isinstance(error, AttributeError) and error.name and error.obj is not None:
         for name in difflib.get_close_matches(error.name, [it for it in dir(error.obj) if it != error.name], 1, 0.75):
             return f"{text}. Did you mean `{name}`?"
-    if isinstance(error, TypeError) and text.startswith(
-        ("TypeError: OverLinks.send() takes", "TypeError: OverBroadcast.broadcast() takes")
-    ):
-        return "A packet is one value. To send several, put them into a tuple, as in `(number, msg)`."
+    if form := _right_form(error):
+        return form
     if isinstance(error, TypeError) and "not callable" in text:
         for name in getattr(node, "__dict__", ()):
             if callable(getattr(type(node), name, None)):
                 return f"{text}. Your attribute `self.{name}` hides the method of that name, so rename the attribute."
     return text
+
+
+def is_wrong_call(error: BaseException) -> bool:
+    """Returns whether the library has been called in a wrong way, which no state of the node explains."""
+    return isinstance(error, Mistake) or bool(_right_form(error))
+
+
+def _right_form(error: BaseException) -> str | None:
+    """Says how to call one of the library's methods that has got too few or too many arguments."""
+    call = re.match(r"(\w+)\.(\w+)\(\) (takes|missing|got)", str(error)) if isinstance(error, TypeError) else None
+    if not call or call[1] not in ("Node", "OverLinks", "OverBroadcast", "Design") or call[2] not in _FORMS:
+        return None
+    return f"`{call[2]}` has got the wrong arguments. {_FORMS[call[2]]}"

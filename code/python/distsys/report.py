@@ -85,7 +85,7 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
         run=run["json"],
         svg=shown["svg"],
         address=run["address"],
-        node=journal[0].call.names.index(journal[marked[0]].call.me) if journal else 0,
+        node=journal[0].call.names.index(journal[marked[-1]].call.me) if journal else 0,
         records=run["records"],
         events=[str(entry) for entry in journal],
         listed=listed,

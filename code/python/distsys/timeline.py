@@ -22,6 +22,8 @@ _EVENTS = ("Start", "Request", "Receive", "Timeout", "Recover")
 _FAULTS = ("Crash", "Lose", "Duplicate", "Cut", "Heal", "Pause", "Resume", "Slow", "Clock")
 _LOSSES = {"Cut": ", because the link is cut", "Down": ", because the receiver is down"}
 _UNDONE = {"SetTimer": "set_timer", "CancelTimer": "cancel_timer", "Deliver": "its answer to the application"}
+#: The kinds of effects by their methods. All other methods give an indication.
+_KINDS = {"send": "Send", "broadcast": "Send", "store": "Store", "set_timer": "SetTimer", "cancel_timer": "CancelTimer"}
 _UNTRACED = "The run is so long that its further faults are listed only under “The run as text”."
 
 #: A `PythonEvent` of `events.js`.
@@ -61,6 +63,8 @@ class Timeline:
         self.fields: dict[str, dict[str, str]] = {}
         self.timers: dict[str, set[str]] = {}
         self.down: set[str] = set()
+        #: The methods of the effects in the latest call.
+        self.methods: list[str] = []
         #: The values that each attribute has had, at any node.
         self.values: dict[str, set[str]] = {}
         #: The records of the packets that have arrived.
@@ -126,6 +130,7 @@ class Timeline:
             self.values.setdefault(field, set()).add(value)
         self.down.discard(name)
         self._follow_timers(entry)
+        self.methods = [effect.method for effect in entry.effects]
         self.events.append(
             {
                 "time": entry.time,
@@ -193,6 +198,7 @@ class Timeline:
                 continue
             if record.kind == "Crash":
                 self.down.add(record.node)
+                self._strike_out(record)
             previous = self.records[index - 1]
             # A partition cuts many links at once, which share a row.
             if record.kind in ("Cut", "Heal") and (previous.kind, previous.at) == (record.kind, record.at):
@@ -210,6 +216,16 @@ class Timeline:
                     **self._outage(record),
                 }
             )
+
+    def _strike_out(self, crash: Record) -> None:
+        """Marks the last effects of the event that a crash interrupts as lost, if they are of the kinds that it prevents."""
+        undone, calls = crash.fields.get("undone", []), [event for event in self.events if "call" in event]
+        if not undone or not calls:
+            return
+        methods, effects = self.methods[-len(undone) :], calls[-1]["effects"][-len(undone) :]
+        if [_KINDS.get(method, "Deliver") for method in methods] == undone:
+            for effect in effects:
+                effect["isLost"] = True
 
     def _ends_nominal_lag(self, index: int) -> bool:
         """Returns whether this record ends such a lag. That changes nothing, because the node's timers can still be late."""
@@ -259,6 +275,8 @@ class Timeline:
                 return f"{node} slows down by {self._time(lag)}"
             case "Slow":
                 return f"{node} is no longer slow"
+            case "Clock" if drift := record.fields["clock"]["drift_ppm"]:
+                return f"{node}'s clock drifts: it runs {abs(drift)} ppm {'fast' if drift > 0 else 'slow'}"
         return f"{node}'s clock changes"
 
     def _packet(self, record: Record) -> str:

@@ -50,6 +50,7 @@ class Problems(InFolder):
                 status, output = self.main(source(problem, "starter"), "--all")
                 self.assertEqual((status, re.findall(r"^. (\d)\.", output, re.MULTILINE)), (1, ["1"]), output)
                 self.assertIn("The broken guarantee", output)
+                self.assertRegex(source(problem, "starter"), r"(?s)self\.(send|broadcast)\([^`].*self\.set_timer\(")
 
     def test_each_flawed_design_has_its_flaw(self):
         for problem, broken in FLAWS.items():
@@ -105,9 +106,12 @@ class Problems(InFolder):
             ("recalls", "self.send(site, message)", "self.broadcast(message)", "have no broadcast"),
             ("recalls", '    problem = "recalls"\n', "", "Name the problem"),
             ("auction", 'self.broadcast(("Bid",', 'self.send("A", ("Bid",', "a broadcast, and no links"),
+            ("recalls", "self.send(site, message)", "self.send(site, *message)", '`self.send(to, ("Key", number))`'),
+            ("recalls", "self.set_timer(id, 100)", "self.set_timer(100)", '`self.set_timer("retry", 100)`'),
             ("bike-key", '"Holds" if', "True if", '`status` must return "Holds" or "Released"'),
         ]:
             with self.subTest(says):
                 status, output = self.main(edited(source(problem, "solution"), old, new), "--all")
                 self.assertEqual(status, 1, output)
                 self.assertIn(says, output)
+                self.assertNotIn("What did the node hold", output)

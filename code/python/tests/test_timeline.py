@@ -45,6 +45,18 @@ class Timeline(InFolder):
             said, ["A is slow in this run, so its timers can be late", "B slows down by 5 ms", "B is no longer slow"]
         )
 
+    def test_a_crash_strikes_out_the_effects_that_it_prevents_and_drift_is_named(self):
+        source = (PYTHON / "problems/bike-key/solution.py").read_text(encoding="utf-8")
+        clock = [0, {"Clock": [1, {"offset": 0, "drift_ppm": 200, "uncertainty": 0}]}]
+        run = {"version": 4, "subject": "bike-key", "script": {"calm": True, "faults": [clock], "crashes": {"?0": 1}}}
+        status, output = self.python("-c", REPLAY, typed=json.dumps(["bike-key", source, [run]]))
+        self.assertEqual(status, 0, output[-2000:])
+        events = json.loads(output)[2]["events"]
+        request = next(event for event in events if event["kind"] == "Request")
+        are_lost = [effect.get("isLost", False) for effect in request["effects"]]
+        self.assertEqual((are_lost[0], set(are_lost[1:])), (False, {True}), request)
+        self.assertIn("B's clock drifts: it runs 200 ppm fast", [event["says"] for event in events])
+
     def check(self, project, faults):
         source = (PYTHON / f"projects/{project}/solution.py").read_text(encoding="utf-8")
         runs = [{"version": 2, "subject": project, "seed": seed, "faults": faults} for seed in range(8)]

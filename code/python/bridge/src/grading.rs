@@ -185,8 +185,8 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         report.trace.records.truncate(last as usize + 1);
     }
     let (records, times) = (&report.trace.records, Times::of(&report.trace));
-    // The time and the number of records after the first marked event, at which the lab opens.
-    let mut first = None;
+    // The time and the number of records after the last marked event, at which the lab opens.
+    let mut opening = None;
     uncached(|| {
         host::tell(&("moment", times.ms(0), false, false));
         let mut world = scenario.open(run)?;
@@ -195,7 +195,7 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
             let is_marked = shown.cause.marked.iter().any(|it| it.0 == world.records());
             host::tell(&("moment", times.ms(next.at), is_listed, is_marked));
             let played = world.play(Move::Next);
-            first = first.or(is_marked.then(|| (next.at, world.records())));
+            opening = is_marked.then(|| (next.at, world.records())).or(opening);
             if played.is_err() {
                 break;
             }
@@ -207,7 +207,7 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         "guarantee": guarantee,
         "says": scenario.promises.iter().find(|it| it.name == told).map(|it| it.says),
         "shown": shown,
-        "address": stage::show(project, run, guarantee, first.map_or(0, |it| it.0)),
-        "records": first.map_or(0, |it| it.1),
+        "address": stage::show(project, run, guarantee, opening.map_or(0, |it| it.0)),
+        "records": opening.map_or(0, |it| it.1),
     }))
 }

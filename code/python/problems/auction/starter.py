@@ -16,9 +16,11 @@ class Server(Design):
         pass
 
     def on_deliver(self, sender, message):
+        # A node broadcasts one value at a time: self.broadcast(("Hello", 7))
         pass
 
     def on_timeout(self, timer):
+        # It is called 100 ms after self.set_timer("retry", 100).
         pass
 
 

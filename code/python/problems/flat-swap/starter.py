@@ -17,10 +17,11 @@ class Association(Design):
     def on_receive(self, sender, packet):
         # The broker sends ("Prepare",), ("Outcome", "Committed") and
         # ("Outcome", "Aborted"). It understands ("Yes",), ("No",) and ("Query",),
-        # and waits 300 ms for the votes.
+        # and waits 300 ms for the votes. Reply with self.send(sender, ("Yes",)).
         pass
 
     def on_timeout(self, timer):
+        # It is called 100 ms after self.set_timer("retry", 100).
         pass
 
     def on_recovery(self, stored):

@@ -18,9 +18,11 @@ class Site(Design):
         pass
 
     def on_receive(self, sender, packet):
+        # A node sends one value at a time: self.send(sender, ("Hello", 7))
         pass
 
     def on_timeout(self, timer):
+        # It is called 100 ms after self.set_timer("retry", 100).
         pass
 
     def on_recovery(self, stored):

@@ -41,6 +41,12 @@ pub(crate) fn node_states(story: &Story, style: &Style) -> Vec<NodeState> {
                 let parsed = Printed::parse(indication).ok();
                 let peer = parsed.as_ref().and_then(|it| it.part(0)).map_or("", Printed::text);
                 match parsed.as_ref().map_or("", Printed::name) {
+                    // A status in a practice problem replaces the previous one.
+                    "Holds" | "Released" | "Open" | "InDoubt" | "Committed" | "Aborted"
+                        if parsed.as_ref().is_some_and(|status| status.parts().is_empty()) =>
+                    {
+                        state.has = vec![word.to_string()];
+                    }
                     "Holds" => state.hold(word),
                     "Suspect" => state.has.push(format!("suspects {peer}")),
                     "Restore" => state.has.retain(|it| *it != format!("suspects {peer}")),
