@@ -34,7 +34,18 @@ class Review {
         this.showKeeping();
         // A reader comes back to a page that was left open.
         document.addEventListener("visibilitychange", () => this.timer && !document.hidden && this.go());
+        // This comes before mdBook's handler.
+        addEventListener("keydown", (event) => this.press(event), true);
         void this.go();
+    }
+
+    /** Lets the keys 1 to 4 grade an answer, and keeps the arrow keys from turning the page during a question. @param {KeyboardEvent} event */
+    press(event) {
+        const isTyping = event.target instanceof Element && event.target.matches("input, textarea, select");
+        if (isTyping || event.ctrlKey || event.metaKey || event.altKey || !this.box.querySelector(".review-question")) return;
+        if (event.key === "ArrowLeft" || event.key === "ArrowRight") event.stopPropagation();
+        const grade = /^\d$/.test(event.key) && this.box.querySelector(`[data-grade="${event.key}"]`);
+        if (grade instanceof HTMLElement) grade.click();
     }
 
     /** The questions that the reader wants to be asked. The others keep their progress. */
@@ -171,7 +182,7 @@ class Review {
         const end = make("div", { class: "review-answer" });
         const judge = () => {
             const right = task.kind === "some" ? said.toSorted().join() === task.answer.toSorted().join() : said.join() === task.answer.join();
-            fill(saying, right ? "✓ That is right." : `✗ Not quite. The answer is: ${task.answer.join(", ") || "none"}.`);
+            fill(saying, right ? "✓ That is right." : `✗ Not quite. You chose: ${said.join(", ") || "none"}. The answer is: ${task.answer.join(", ") || "none"}.`);
             row.remove();
             const address = `${fresh.live ?? fresh.page}.html#lab`;
             fill(end, ...task.proof, this.links(`${fresh.page}.html`, `${address}${task.address ? `=${task.address}` : `-${fresh.lab}`}`, "Read it again"));
@@ -203,7 +214,7 @@ class Review {
         const after = this.schedule.after(notebookProgress.get().cards[id], now);
         const grades = REVIEW_GRADES.filter(([grade]) => grade >= from && grade <= to);
         return make("div", { class: "review-row", role: "group", "aria-label": "How well did you know it?" }, ...grades.map(([grade, name]) =>
-            make("button", { type: "button", class: "lab-button", "data-grade": grade, click: () => this.answer({ id, page }, grade) },
+            make("button", { type: "button", class: "lab-button", "data-grade": grade, title: `Key ${grade}`, "aria-keyshortcuts": grade, click: () => this.answer({ id, page }, grade) },
                 from === to ? "Continue" : name, make("small", {}, `again in ${reviewSpan(this.schedule.when(after[grade]) - now)}`))));
     }
 

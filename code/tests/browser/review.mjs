@@ -223,6 +223,18 @@ export async function testReview({ open, test, each, barriers }) {
         assert.deepEqual(troubles, []);
     });
 
+    await test("review: the keys 1 to 4 grade an answer, and the arrow keys do not turn the page", async () => {
+        const { page } = await open("review");
+        await page.getByRole("button", { name: "1. Introduction" }).click();
+        await page.keyboard.press("3");
+        assert.deepEqual((await remembered(page))?.cards ?? {}, {}, "no grade before the answer is shown");
+        await page.getByRole("button", { name: "Show the answer" }).click();
+        for (const key of ["ArrowRight", "ArrowLeft", "3"]) await page.keyboard.press(key);
+        await page.getByRole("button", { name: "Show the answer" }).waitFor();
+        assert.equal(Object.keys((await remembered(page)).cards).length, 1);
+        assert.match(page.url(), /review\.html/);
+    });
+
     await test("review: a reader can leave out what goes beyond the course", async () => {
         const { page } = await open("review");
         const count = async () => parseInt(await page.getByRole("button", { name: "6. Consensus" }).locator("small").innerText());

@@ -167,6 +167,19 @@ export async function testTimestamps({ open, test, barriers }) {
         assert.match(await student.note.innerText(), /^\D*depends on “A receives m7 from C”\D*$/, "the empty field’s timestamp is not revealed");
     });
 
+    await test("exercise 18: the page checks parts (b) to (d)", async () => {
+        const { page } = await open("ch06-consensus/6.2-raft");
+        const form = page.locator("#check-exercise-18");
+        await form.getByText("Check your answers").click();
+        const marks = async (/** @type {string[]} */ answers) => {
+            for (const [index, answer] of answers.entries()) await form.getByRole("textbox").nth(index).fill(answer);
+            await form.getByRole("button", { name: "Check" }).click();
+            return (await form.getByRole("status").allInnerTexts()).map((says) => says.trim()[0]).join("");
+        };
+        assert.equal(await marks(["1", "2", " 2", "c and B", "4, 3, 2", "4"]), "✓✓✓✓✓✓");
+        assert.equal(await marks(["2", "4", "3", "C", "4 3", "2"]), "✗✗✗✗✗✗");
+    });
+
     for (const [theme, width] of /** @type {const} */ ([["light", 1280], ["navy", 390]])) {
         await test(sweep(`timestamps: the fields are at their events, cover nothing, and are not printed (${theme}, ${width} pixels)`, theme === "navy"), async () => {
             const { page } = await open(LESSON, { theme, width });

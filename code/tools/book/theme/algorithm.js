@@ -1,7 +1,7 @@
 // @ts-check
 // Shows each `<div class="algorithm">` as two tabs: its first block, the pseudocode, and the rest, the Rust. The reader's choice
 // applies to all algorithms, and is remembered. Until the reader chooses, one with `data-shows="Rust"` begins with its Rust.
-// Without this script, and on paper, both are shown.
+// Without this script, both are shown.
 
 (() => {
     const KEY = "notebook-language";
