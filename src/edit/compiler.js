@@ -11,20 +11,22 @@ function hashOfText(text) {
     return hash.toString(16).padStart(16, "0");
 }
 
+/** @typedef {{ signal: AbortSignal, onBytes: (arrived: number, all: number) => void }} CompilerWatch `signal` drops a request that waits for its turn; `all` is 0 if it is unknown */
+
 /**
  * Compiles a program. It never rejects.
- * @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {AbortSignal} signal a request that waits for its turn is then dropped
+ * @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {CompilerWatch} watch
  * @returns {Promise<Compiled>}
  */
-function compileForPage(code, assemble, signal) {
-    return PageCompiler.inTurn(() => PageCompiler.compile(code, assemble, signal));
+function compileForPage(code, assemble, watch) {
+    return PageCompiler.inTurn(() => PageCompiler.compile(code, assemble, watch));
 }
 
 class PageCompiler {
     static #NAME = "notebook-compiled-modules";
     /** The number of modules that the browser keeps. Each has about a megabyte. */
     static #MOST_KEPT = 20;
-    /** The Playground gives up after 10 s, but its answer of some megabytes may take long to arrive. */
+    /** The time for which nothing may arrive. The Playground gives up after 10 s, but its whole answer may take minutes. */
     static #PATIENCE_MS = 60_000;
     /** The results since the page was loaded, by their hashes. @type {Map<string, Compiled>} */
     static #known = new Map();
@@ -39,14 +41,14 @@ class PageCompiler {
         return result;
     }
 
-    /** @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {AbortSignal} signal @returns {Promise<Compiled>} */
-    static async compile(code, assemble, signal) {
+    /** @param {string} code @param {(text: string) => Promise<PoolReply>} assemble @param {CompilerWatch} watch @returns {Promise<Compiled>} */
+    static async compile(code, assemble, { signal, onBytes }) {
         const hash = hashOfText(code);
         const known = PageCompiler.#known.get(hash) ?? (await PageCompiler.#stored(hash));
         if (known) return known;
         if (signal.aborted) return { failure: "It was stopped." };
         // Stop does not abort a request, because the service would go on with it anyway.
-        const { text, ...reply } = await PageCompiler.#request(code);
+        const { text, ...reply } = await PageCompiler.#request(code, onBytes);
         const compiled = text === undefined ? reply : await PageCompiler.#assembled(text, assemble);
         if (!compiled.failure) PageCompiler.#known.set(hash, compiled);
         if (compiled.module) await PageCompiler.#store(hash, compiled.module);
@@ -59,19 +61,50 @@ class PageCompiler {
         return ok ? { module: ok } : { failure: `The Rust Playground's answer is no module that this page can read (${error}).` };
     }
 
-    /** @param {string} code @returns {Promise<Compiled & { text?: string }>} */
-    static async #request(code) {
+    /** @param {string} code @param {CompilerWatch["onBytes"]} onBytes @returns {Promise<Compiled & { text?: string }>} */
+    static async #request(code, onBytes) {
         if (!navigator.onLine) return { failure: "You are offline." };
         const { playground } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
         // Only debug mode checks for overflows.
         const body = JSON.stringify({ target: "wasm", channel: "stable", mode: "debug", edition: "2024", crateType: "cdylib", tests: false, code });
-        const signal = AbortSignal.timeout(PageCompiler.#PATIENCE_MS);
+        const patience = PageCompiler.#patience();
+        const { signal } = patience;
         try {
             const response = await fetch(`${playground}/compile`, { method: "POST", headers: { "Content-Type": "application/json" }, body, signal });
-            return PageCompiler.#read(response.status, await response.text());
+            const all = Number(response.headers.get("Content-Length"));
+            const text = await PageCompiler.#text(response, (arrived) => {
+                patience.renew();
+                // The length of a compressed answer is less than that of its text.
+                onBytes(arrived, arrived <= all ? all : 0);
+            });
+            return PageCompiler.#read(response.status, text);
         } catch {
-            return { failure: signal.aborted ? "The Rust Playground did not answer within a minute." : "The Rust Playground did not answer the request for WebAssembly." };
+            return { failure: signal.aborted ? "The Rust Playground has sent nothing for a minute." : "The Rust Playground cannot be reached, or has broken off its answer." };
         }
+    }
+
+    /** Returns a signal that aborts unless `renew` is called in time. */
+    static #patience() {
+        const controller = new AbortController();
+        /** @type {AbortSignal} */
+        let latest;
+        const renew = () => {
+            const timeout = (latest = AbortSignal.timeout(PageCompiler.#PATIENCE_MS));
+            timeout.addEventListener("abort", () => timeout === latest && controller.abort());
+        };
+        renew();
+        return { signal: controller.signal, renew };
+    }
+
+    /** @param {Response} response @param {(arrived: number) => void} onBytes */
+    static async #text({ body }, onBytes) {
+        const [reader, decoder] = [body?.getReader(), new TextDecoder()];
+        let [text, arrived] = ["", 0];
+        for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) {
+            text += decoder.decode(chunk.value, { stream: true });
+            onBytes((arrived += chunk.value.length));
+        }
+        return text;
     }
 
     /** @param {number} status @param {string} body @returns {Compiled & { text?: string }} */

@@ -83,6 +83,8 @@ class ProgramJudge {
             thorough = await this.#judgeInPage(watch);
         } catch (error) {
             const quick = await this.#judgeQuickly(watch);
+            // Nothing has taken over, and the headline says why.
+            if (quick.outcome === "unjudged") return quick;
             const why = error instanceof Error ? error.message : "This page cannot load its scripts.";
             return { ...quick, remarks: [...(quick.remarks ?? []), `${ProgramJudge.#FALLBACK} ${why}`] };
         }
@@ -99,14 +101,12 @@ class ProgramJudge {
         return !isExercise && this.#edited().some(({ module }) => !judge || (judge.judged.includes(module) && !judge.unreached.includes(module)));
     }
 
-    /** Names the handler that does not return, with its line. @param {Verdict} verdict @returns {Verdict} */
+    /** Adds the line of the handler that does not return. @param {Verdict} verdict @returns {Verdict} */
     #withHandler(verdict) {
-        const { what } = /** @type {{ what?: object | string }} */ (verdict.run?.trace.records.at(-1) ?? {});
-        const handler = ProgramJudge.HANDLERS[typeof what === "object" ? Object.keys(what)[0] : String(what)];
-        const file = [...this.#edited(), ...this.#files.slice(1)].find(({ text }) => text.includes(`fn ${handler}(`));
-        if (!file || !/^The (handler never|stack|memory)/.test(verdict.headline)) return verdict;
-        const place = { tab: file.tab, line: file.text.split(`fn ${handler}(`)[0].split("\n").length, message: handler };
-        return { ...verdict, headline: verdict.headline.replace(/^The handler/, `\`${handler}\``), places: [place] };
+        const { handler } = verdict;
+        const file = handler && [...this.#edited(), ...this.#files.slice(1)].find(({ text }) => text.includes(`fn ${handler}(`));
+        if (!file) return verdict;
+        return { ...verdict, places: [{ tab: file.tab, line: file.text.split(`fn ${handler}(`)[0].split("\n").length, message: handler }] };
     }
 
     /** Returns the verdict of the quick runs if there is no thorough one, or if they can add to it. @param {Verdict | undefined} thorough @param {JudgeWatch} watch @returns {Promise<Verdict>} */

@@ -1,4 +1,5 @@
-// Addresses of editors: `#edit=NAME` opens one, `&find=TEXT` selects a text in it, and `&code=…` carries edited files.
+// Addresses of editors: `#edit=NAME` opens one, `&find=TEXT` selects a text in it, `&put=TEXT` replaces that text, and
+// `&code=…` carries edited files.
 //
 // The code is the JSON `{ "version": 1, "files": { MODULE: TEXT } }`, deflated and in base64url. The main file is the
 // module "". Browsers do not send this part of an address to the server.
@@ -20,12 +21,12 @@ class EditLink {
         return `${editor}&code=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
     }
 
-    /** @param {string} fragment @returns {{ find: string | null, files?: Map<string, string>, isDamaged: boolean }} */
+    /** @param {string} fragment @returns {{ find: string | null, put: string | null, files?: Map<string, string>, isDamaged: boolean }} */
     static read(fragment) {
         const parts = new URLSearchParams(fragment.slice(1));
         const code = parts.has("edit") ? parts.get("code") : null;
         const files = code === null ? undefined : EditLink.#filesIn(code);
-        return { find: parts.get("find"), files, isDamaged: code !== null && !files };
+        return { find: parts.get("find"), put: parts.get("put"), files, isDamaged: code !== null && !files };
     }
 
     /** @param {string} code @returns {Map<string, string> | undefined} */
@@ -44,7 +45,7 @@ class EditLink {
 
     /** Removes the code from the page's address, so that a reload shows the reader's draft. */
     static forget() {
-        if (location.hash.includes("&code=")) history.replaceState(history.state, "", location.hash.replace(/&code=[^&]*/, ""));
+        if (/&(code|put)=/.test(location.hash)) history.replaceState(history.state, "", location.hash.replace(/&(code|put)=[^&]*/g, ""));
     }
 
     /**

@@ -52,8 +52,8 @@ class PageJudge {
         return new PoolWorker(new Worker(`${path_to_root}edit/judge-worker.js`), judge, tell);
     }
 
-    /** Returns the reader's module, or the compiler's errors. Throws if there is neither. @param {AbortSignal} signal */
-    async #compile(signal) {
+    /** Returns the reader's module, or the compiler's errors. Throws if there is neither. @param {JudgeWatch} watch */
+    async #compile({ signal, onProgress }) {
         const { load, withModules } = /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook;
         const [judge, boundary, library] = await Promise.all([PageJudge.#module(), ...this.#guest.bundles.map(load)]);
         if (!boundary || !library) throw new Error("This page cannot load the library that goes with the code.");
@@ -62,7 +62,12 @@ class PageJudge {
             return worker.ask("assemble", text).finally(() => worker.end({}));
         };
         const program = `${withModules(`${this.#code}\n${boundary}`, library)}\n${library}`;
-        const { module, errors, failure } = await compileForPage(program, assemble, signal);
+        const megabytes = (/** @type {number} */ bytes) => (bytes / 1e6).toFixed(1);
+        const onBytes = (/** @type {number} */ arrived, /** @type {number} */ all) => {
+            const says = `Receiving the compiled code: ${megabytes(arrived)}${all ? ` of ${megabytes(all)}` : ""} MB`;
+            if (!signal.aborted) onProgress({ says, part: all ? arrived / all : undefined });
+        };
+        const { module, errors, failure } = await compileForPage(program, assemble, { signal, onBytes });
         if (failure) throw new Error(failure);
         return { errors, parts: module && { judge, guest: await WebAssembly.compile(module), placements: this.#guest.placements } };
     }
@@ -76,7 +81,7 @@ class PageJudge {
         onProgress({ says: "Compiling on the Rust Playground …" });
         /** @type {Promise<never>} */
         const stopped = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-        const { parts, errors } = await Promise.race([this.#compile(signal), stopped]);
+        const { parts, errors } = await Promise.race([this.#compile({ signal, onProgress }), stopped]);
         if (!parts) return { end: "invalid", output: errors ?? "" };
         const tell = PageJudge.#reporter(onProgress);
         const pool = new WorkerPool(() => PageJudge.#worker(parts.judge, tell), PageJudge.#MOST_WORKERS, tell);
@@ -111,7 +116,7 @@ class PageJudge {
 
     /** Returns the engine of a lab that opens with a run. @param {string} lab its name @param {NonNullable<Verdict["replay"]>} replay @param {boolean} isExercise */
     async takeOver(lab, [placement, run], isExercise) {
-        const { parts } = await this.#compile(new AbortController().signal);
+        const { parts } = await this.#compile({ signal: new AbortController().signal, onProgress: () => {} });
         if (!parts) throw new Error("The code does not compile.");
         const start = async () => {
             const instance = await JudgeInstance.startBeside(parts);

@@ -23,7 +23,8 @@ async function runOnPlayground(runner, { code, words }, { signal, onProgress }) 
         case "too much output":
             return { end: "unjudged", output: "", reason: PLAYGROUND_LIMITS.output };
         case "refused":
-            return { end: "unjudged", output: "", reason: text };
+            // The report has links to the other ways of running the code.
+            return { end: "unjudged", output: "", reason: text.replace(` ${runner.advice}`, "") };
         default:
             return { end, output: text };
     }

@@ -39,8 +39,9 @@ class EventList {
     /** Creates the rows about an event's effects, changes and output. @param {Partial<ReportedEvent>} event @param {(place: CodePlace) => void} goTo */
     static details({ effects, changes, printed, repeats }, goTo) {
         const rows = [];
-        for (const { text, place } of effects ?? []) {
-            rows.push(make("div", { class: "report-row" }, place && VerdictReport.link(place, goTo), place && ": ", text));
+        for (const { text, place, isLost } of effects ?? []) {
+            const says = isLost ? [make("s", {}, text), " (lost in the crash)"] : [text];
+            rows.push(make("div", { class: "report-row" }, place && VerdictReport.link(place, goTo), place && ": ", ...says));
         }
         for (const { name, before, after } of changes ?? []) {
             rows.push(make("div", { class: "report-row" }, name && `${name}: `, before && `${before} → `, make("b", {}, after)));

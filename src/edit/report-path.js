@@ -26,7 +26,7 @@ class EventPath {
         for (const stretch of stretches) EventPath.#foldCycle(stretch, isStandstill && stretch === stretches.at(-1));
     }
 
-    /** A cut or a crash loses every heartbeat. Its row counts these losses, and that of a cut says when it ends. @param {ReportedEvent[]} events */
+    /** A cut or a crash loses every heartbeat. The row of a cut counts these losses, and says when it ends. @param {ReportedEvent[]} events */
     static #foldOutages(events) {
         /** The event that has blocked each link or node. @type {Map<string, ReportedEvent>} */
         const causes = new Map();
@@ -44,7 +44,10 @@ class EventPath {
             event.isFault = event.isMain = false;
             event.isRoutine = true;
         }
-        for (const [cause, count] of losses) cause.says += `, and so ${count === 1 ? "a packet is" : `${count} packets are`} lost`;
+        for (const [cause, count] of losses) {
+            // After a crash, it would seem to be about the packets that the node has just sent.
+            if (cause.kind !== "Crash") cause.says += `, and so ${count === 1 ? "a packet is" : `${count} packets are`} lost`;
+        }
     }
 
     /** Splits the nodes' events at each request and fault. @param {ReportedEvent[]} events */

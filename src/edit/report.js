@@ -1,6 +1,6 @@
 // The report on a reader's code, in Rust or in Python: progress, the verdict, its run, and what was tried.
 // The code can forge any part of a verdict, so every part is shown as text.
-/* global button, fill, labLoad, make, refill, RunComparison, RunView, SourceEdit */
+/* global button, ChangeList, fill, labLoad, make, refill, RunComparison, RunView, SourceEdit */
 /* exported VerdictReport */
 
 class VerdictReport {
@@ -75,8 +75,8 @@ class VerdictReport {
     show(verdict, { notes = [], details = [], edit } = {}) {
         const { outcome, headline, broken, remarks, places, guarantees, steps, run } = verdict;
         this.clear(steps ?? []);
-        // A step fails if any guarantee breaks in its runs, so its own aim would distract from the difference.
-        if (verdict.original) this.#steps.querySelector("p")?.remove();
+        // The aim of the step is a task for one who writes the algorithm, but would distract from an edit.
+        if (edit) this.#steps.querySelector("p")?.remove();
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
         fill(this.#verdict,
@@ -95,32 +95,45 @@ class VerdictReport {
     }
 
     /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] */
-    async #draw(run, { headline, original }, edit) {
+    async #draw(run, { outcome, judge, headline, original }, edit) {
         const canvas = make("div");
         fill(this.#run, canvas);
         try {
             const open = (/** @type {JudgedRun} */ it) => RunView.open(it, { goTo: this.#goTo });
-            const view = await open({ ...run, isHistory: /\bnot linearizable\b/i.test(headline), endsInPanic: /\bnode \w+ panics\b/.test(headline) });
+            // The quick runs do not say which guarantee is linearizability.
+            const view = await open({ isHistory: judge === "quick" && /\bnot linearizable\b/i.test(headline), ...run });
             const unedited = original && edit && await open({ ...original, isOriginal: true });
-            if (unedited) await labLoad(["source-edit", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
+            const hasChanges = edit && (outcome === "broken" || outcome === "accident");
+            if (hasChanges) await labLoad(["source-edit", "change-list", "run-pairs", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
             // The report may be cleared while the scripts load.
             if (!canvas.parentNode) return;
             this.#view = view;
-            const comparison = unedited && new RunComparison(view, unedited, new SourceEdit(...edit), { headline, goTo: this.#goTo });
-            if (comparison) this.#verdict.append(comparison.element);
+            const changes = hasChanges ? new SourceEdit(...edit) : undefined;
+            const comparison = unedited && changes && new RunComparison(view, unedited, changes, { isStandstill: Boolean(run.isStandstill), goTo: this.#goTo });
+            if (run.accident && run.accident !== "panic") this.#verdict.firstElementChild?.after(VerdictReport.#aboutAccident(run, view));
+            if (changes) this.#verdict.append(comparison?.element ?? ChangeList.of(changes, [], this.#goTo));
             fill(canvas, view.element, unedited && unedited.element);
+            if (comparison) view.offer(comparison.ways);
             view.start(comparison ? comparison.opening : view.violation);
+            if (hasChanges) view.bringIntoView(this.element);
         } catch (error) {
             const why = error instanceof Error ? error.message : "its scripts cannot be loaded";
             canvas.replaceWith(VerdictReport.prose(`The verdict stands, but its run cannot be drawn: ${why.replace(/\.$/, "")}.`));
         }
     }
 
+    /** Names the event that does not end, or one of a flood, as the picture does. @param {JudgedRun} run @param {RunView} view */
+    static #aboutAccident({ accident }, { events, violation }) {
+        const { time, says } = events[violation];
+        return make("p", { class: "report-prose" }, `${accident === "flood" ? "One of them is" : "The event is"} at ${time}: ${says}.`);
+    }
+
     /** @param {VerdictStep[]} steps */
     #showSteps(steps) {
         refill(this.#steps, steps, () => {
-            const items = steps.map(({ name, about, is }) => make("li", { "data-is": is, title: about ?? "" },
-                make("i", { role: "img", "aria-label": is }), make("strong", {}, name), " ", make("span", {}, ...VerdictReport.#words(about ?? ""))));
+            // A step fails if any guarantee breaks in its runs, so its own name may be a guarantee that holds.
+            const items = steps.map(({ name, about, failure, is }) => make("li", { "data-is": is, title: about ?? "" },
+                make("i", { role: "img", "aria-label": is }), make("strong", {}, (is === "failed" && failure) || name), " ", make("span", {}, ...VerdictReport.#words(about ?? ""))));
             const current = steps.find(({ is }) => is === "failed" || is === "running");
             return [items.length > 0 && make("ol", {}, ...items), current?.about && VerdictReport.prose(`Step ${steps.indexOf(current) + 1}: ${current.about}`)];
         });

@@ -1,43 +1,44 @@
-// The part of a report that says where the edit first differs from the original, and leads to the violation and to the original's run.
-/* global button, fill, labList, make, ProgramJudge, RunDifferences, VerdictReport */
+// The part of a report that says how the edit's run differs from the original's, and leads to the violation and to that run.
+// Effects are told in the sentences of the picture.
+/* global button, ChangeList, fill, labList, make, RunDifferences, VerdictReport */
 /* exported RunComparison */
 
 class RunComparison {
-    /** The greatest numbers of differences, of hunks for each, of lines on each side of a hunk, of effects or fields, and of faults. */
-    static #MOST = { differences: 3, hunks: 3, lines: 7, parts: 5, faults: 3 };
-    /** The number of characters that a value keeps on either side of the part that differs. */
-    static #CONTEXT = 60;
+    /** The greatest numbers of effects, of fields and of faults in a sentence, and of the characters of a value and of a fault. */
+    static #MOST = { acts: 4, fields: 2, faults: 3, value: 90, fault: 90 };
 
     element = make("div", { class: "report-difference" });
+    /** The part whose place is below the picture. */
+    ways = make("div");
     #view;
     #original;
-    #goTo;
     #first;
     #switch = button("Show the original's run", () => this.#showOriginal(this.#original.element.hidden));
 
-    /** @param {RunView} view @param {RunView} original @param {SourceEdit} edit @param {{ headline: string, goTo: (place: CodePlace) => void }} report */
-    constructor(view, original, edit, { headline, goTo }) {
+    /** @param {RunView} view @param {RunView} original @param {SourceEdit} edit @param {{ isStandstill: boolean, goTo: (place: CodePlace) => void }} report */
+    constructor(view, original, edit, { isStandstill, goTo }) {
         this.#view = view;
         this.#original = original;
-        this.#goTo = goTo;
         original.element.hidden = true;
-        const differences = new RunDifferences(view, original, edit);
-        const { all, everywhere } = differences;
-        this.#first = everywhere ? undefined : all[0];
-        const parts = this.#first ? [...this.#located(all, edit), this.#faultsAround(this.#first.event)] : this.#unlocated(differences, edit);
-        const toViolation = this.#first && button("Go to the violation", () => this.#reveal(view, RunComparison.#named(view, headline)));
-        fill(this.element, ...parts, make("p", { class: "report-ways" }, toViolation, this.#switch));
+        const differences = new RunDifferences(view, original, edit, isStandstill);
+        const { first, rival, origin, isUnclear } = differences;
+        this.#first = first;
+        const opening = isUnclear ? "It is unclear which difference leads to the violation. One is at " : "The first difference that matters is at ";
+        const parts = [
+            first ? this.#difference(opening, first, !origin) : VerdictReport.prose(RunComparison.#whyNone(differences, edit)),
+            origin && this.#difference("The node's state has differed since ", origin, true),
+            rival && this.#difference("Another is at ", rival, false),
+        ];
+        const changes = ChangeList.of(edit, [first, origin, rival].flatMap((it) => it?.hunks ?? []), goTo);
+        // On a phone, the changed lines would push the picture out of the window.
+        const isNarrow = matchMedia("(max-width: 500px)").matches;
+        fill(this.element, ...parts, this.#faults(), !isNarrow && changes);
+        fill(this.ways, isNarrow && changes, make("p", { class: "report-ways" }, first && button("Go to the violation", () => this.#reveal(view, view.violation)), this.#switch));
     }
 
     /** The index of the event at which the edit's run opens. */
     get opening() {
         return this.#first ? this.#view.events.indexOf(this.#first.event) : this.#view.violation;
-    }
-
-    /** Returns the index of the violation, or of the event whose time begins the headline. @param {RunView} view @param {string} headline */
-    static #named({ events, violation }, headline) {
-        const named = events.findLastIndex(({ isMarked, time }) => isMarked && headline.startsWith(`At ${time}`));
-        return named >= 0 ? named : violation;
     }
 
     /** @param {boolean} isShown */
@@ -51,130 +52,122 @@ class RunComparison {
         for (const it of [this.#view, this.#original]) it.element.hidden = it !== view;
         fill(this.#switch, view === this.#view ? "Show the original's run" : "Show your run");
         view.reveal(index);
+        view.offer(this.ways);
     }
 
-    /** Describes the first difference, and later ones that may come from other lines. @param {RunDifference[]} differences @param {SourceEdit} edit */
-    #located(differences, edit) {
-        /** @type {Set<SourceHunk>} */
-        const shown = new Set();
-        /** @type {HTMLElement[]} */
-        const parts = [];
-        for (const difference of differences) {
-            const { event, original, yours, theirs, fields } = difference;
-            const isFirst = parts.length === 0;
-            const hunks = edit.reachedBy({
-                handler: ProgramJudge.HANDLERS[event.kind ?? ""],
-                input: event.value ?? event.input ?? "",
-                places: event.lines?.flatMap(({ place }) => place ?? []) ?? [],
-                difference: `${yours} ${theirs} ${fields.map(({ name }) => name)}`,
-            }, isFirst);
-            if (!isFirst && (!hunks[0] || shown.has(hunks[0]) || parts.length === RunComparison.#MOST.differences)) continue;
-            const listed = hunks.slice(0, RunComparison.#MOST.hunks);
-            for (const hunk of listed) shown.add(hunk);
-            event.isDifferent = original.isDifferent = true;
-            const time = button(event.time, () => this.#reveal(this.#view, this.#view.events.indexOf(event)), { class: "report-place", title: "Show this event" });
-            const others = hunks.length > listed.length && VerdictReport.prose("This event can reach further changes, which the button Changes shows.");
-            const title = make("b", {}, isFirst ? "The first difference" : "A further difference");
-            parts.push(make("div", {}, make("p", { class: "report-prose" }, title, " is at ", time, `: ${event.says}.`), ...this.#sentences(difference), ...this.#listings(listed), others));
+    /** @param {RunDifferences} differences @param {SourceEdit} edit */
+    static #whyNone({ areParallel }, { isRewritten }) {
+        if (isRewritten) return "Your code is a design of its own, so it is not compared with the original.";
+        return areParallel ? "In the part of this run that is shown, no effect or field differs from the original's."
+            : "The original's run goes differently, but it is unclear which difference leads to the violation.";
+    }
+
+    /** Creates a link to an event of the edit's run. @param {RunEvent} event */
+    #time(event) {
+        return button(event.time, () => this.#reveal(this.#view, this.#view.events.indexOf(event)), { class: "report-place", title: "Show this event" });
+    }
+
+    /** @param {string} opening @param {RunDifference} difference @param {boolean} hasFields whether fields are shown even if effects differ */
+    #difference(opening, difference, hasFields) {
+        const { event, original, fields, stale } = difference;
+        event.isDifferent = original.isDifferent = true;
+        const isCut = Boolean(event.crash ?? original.crash) && difference.acts.length > 0;
+        const sides = isCut ? this.#untilCrash(difference) : this.#effects(difference);
+        const isSilent = sides.every(({ length }) => length === 0);
+        const fresh = fields.filter(({ name }) => !stale.includes(name));
+        const isShort = (/** @type {FieldDifference} */ { yours, theirs }) => [yours, theirs].every(({ items }) => items.join(", ").length <= RunComparison.#MOST.value);
+        const told = isSilent ? [...new Set([...fresh, ...fields])] : hasFields && !isCut && event.content === original.content ? fresh.filter(isShort) : [];
+        for (const field of told.slice(0, RunComparison.#MOST.fields)) {
+            for (const side of [0, 1]) sides[side].push(RunComparison.#field(field, side));
         }
-        return parts;
+        const row = (/** @type {"yours" | "original"} */ name, /** @type {(string | Node)[][]} */ sentences) =>
+            sentences.length > 0 && ChangeList.row(name, ...sentences.flatMap((sentence) => [...sentence, ". "]));
+        const order = isCut ? RunComparison.#aboutOrder(difference) : difference.acts.some(({ isMoved }) => isMoved) && " The same happens in another order.";
+        const says = make("p", { class: "report-prose" }, make("b", {}, opening), this.#time(event), `: ${event.says}.`, order);
+        // "B does not" must follow what B does not do.
+        const rows = [row("original", sides[1]), row("yours", sides[0])];
+        const isOnlyYours = !isCut && !isSilent && difference.acts.every(({ theirs, yours }) => !theirs || yours?.kind === "Facts");
+        return make("div", { class: "report-contrast" }, says, ...(isOnlyYours ? rows.reverse() : rows));
     }
 
-    /** Names the faults before a difference, and those after it, which often turn it into the violation. @param {RunEvent} first */
-    #faultsAround(first) {
-        const { events, violation } = this.#view;
-        const sentence = (/** @type {string} */ opening, /** @type {RunEvent[]} */ part) => {
-            const faults = part.filter(({ isFault }) => isFault);
-            const ofNodes = faults.filter(({ node }) => node !== undefined);
-            const named = (faults.length > RunComparison.#MOST.faults && ofNodes.length > 0 ? ofNodes : faults).slice(0, RunComparison.#MOST.faults);
-            const told = named.map(({ says, time }) => `at ${time} ${says.replace(/ while handling.*/, " within an event")}`).join("; ");
-            return told && `${opening}, ${told}${faults.length > named.length ? ", among other faults" : ""}.`;
-        };
-        const index = events.indexOf(first);
-        const says = `${sentence("Before that", events.slice(0, index))} ${sentence("After that", events.slice(index + 1, violation + 1))}`.trim();
-        return says && VerdictReport.prose(says);
+    /** Says so if the two handlers ask for the same effects, of which the crash lets different ones happen. @param {RunDifference} difference */
+    static #aboutOrder({ event, original }) {
+        const [yours, theirs] = [event, original].map(({ printedEffects = [] }) => printedEffects);
+        const isAmong = (/** @type {string[]} */ some, /** @type {string[]} */ all) => some.length > 0 && some.every((effect) => all.includes(effect));
+        if (!isAmong(yours, theirs) || !isAmong(theirs, yours) || String(yours) === String(theirs)) return undefined;
+        return ` Your handler has the same effects in another order${yours.length > theirs.length ? ", and repeats one" : ""}.`;
     }
 
-    /** Says why there is no first difference to show. @param {RunDifferences} differences @param {SourceEdit} edit */
-    #unlocated({ all: [first], everywhere, areParallel }, { hunks }) {
-        const [yours, theirs] = this.#view.written([first?.yours[0] ?? "", first?.theirs[0] ?? ""]).map((it) => it.replace(/^\w+ (timer )?/, ""));
-        const reason = everywhere && {
-            design: "it is a design of its own",
-            names: `its values have other names or fields (\`${yours}\` instead of \`${theirs}\`)`,
-            timeouts: `it has other timeouts (it sets \`${yours}\` instead of \`${theirs}\`)`,
-        }[everywhere];
-        const same = areParallel ? "In this run, your handlers do exactly what the original's do." : "The original's run goes differently, but no effect or field of the edited layer shows why.";
-        const says = reason ? `Your code differs from the original everywhere, because ${reason}. So there is no first difference to show.` : same;
-        // To choose among the changes would be a guess, so all are shown or none.
-        const areFew = hunks.length <= RunComparison.#MOST.hunks && everywhere !== "design";
-        return [VerdictReport.prose(areFew ? `${says} These are all your changes:` : says), ...(areFew ? this.#listings(hunks) : [])];
+    /** Returns for your side and for the original's all that happens before a crash, and what it prevents. @param {RunDifference} difference */
+    #untilCrash({ event, original }) {
+        return [event, original].map(({ acts = [], crash, node }) => {
+            const name = this.#view.nameOf(node);
+            const done = this.#sentences(acts.filter(({ isShown, kind }) => isShown && !kind.endsWith("Timer")).map((act) => ({ act })));
+            return crash ? [...done, [`${done.length > 0 ? `Then ${name}` : name} crashes${crash.lost && `, and so loses ${crash.lost}`}`]] : done;
+        });
     }
 
-    /** Says what the original does, and what the edit does instead. @param {RunDifference} difference */
-    #sentences({ yours, theirs, isOrder, fields }) {
-        const [ours, originals] = [this.#view.written(yours), this.#original.written(theirs)].map(RunComparison.#merged);
-        const [did, does] = [RunComparison.#actions(originals, isOrder ? [] : ours), RunComparison.#actions(ours, isOrder ? [] : originals)];
-        /** @type {(string | Node)[][]} */
-        const sentences = [];
-        if (isOrder) sentences.push(["The original first ", ...did, ", and then ", ...does, ". Yours does these in the opposite order."]);
-        else if (did.length > 0 && does.length > 0) sentences.push(["The original ", ...did, "."], ["Yours ", ...does, "."]);
-        else if (did.length > 0) sentences.push(["The original ", ...did, ", and yours does not."]);
-        else if (does.length > 0) sentences.push(["Yours ", ...does, ", and the original does not."]);
-        for (const { name, yours: field, theirs: old, isKept } of fields.slice(0, RunComparison.#MOST.parts)) {
-            const [now, was] = [field, old].map(({ open, items, close }) => open + items.join(", ") + close);
-            const [verb, oldVerb] = isKept.map((it) => (it ? "stays " : "becomes "));
-            sentences.push([name ? make("code", {}, name) : "The state", ` ${oldVerb}`, RunComparison.#value(was, now), ` in the original, and ${verb}`, RunComparison.#value(now, was), " in yours."]);
+    /** Returns for your side and for the original's the sentences about the effects in which they differ. @param {RunDifference} difference */
+    #effects({ event, original, acts }) {
+        const told = acts.filter(({ yours, theirs }) => (yours?.says ?? true) && (theirs?.says ?? true) && (yours ?? theirs)?.kind !== "Facts");
+        const sides = [0, 1].map((side) => this.#sentences(told.flatMap(({ yours, theirs }) => {
+            const act = [yours, theirs][side];
+            // A label may leave out the very part that differs.
+            const parts = yours && theirs && yours.says === theirs.says ? this.#contrast(yours, theirs) : [];
+            return act ? { act, parts: parts.map((part) => [part[2], part[side]]) } : [];
+        })));
+        // The node may do the same once, but not twice.
+        const lacking = (/** @type {RunEvent} */ { acts: own = [] }, /** @type {"yours" | "theirs"} */ other) =>
+            [`${this.#view.nameOf(event.node)} ${told.some((it) => own.some(({ says }) => says === it[other]?.says)) ? "does so one time fewer" : "does not"}`];
+        if (sides[0].length === 0 && sides[1].length > 0) sides[0].push(lacking(event, "theirs"));
+        else if (sides[1].length === 0 && sides[0].length > 0) sides[1].push(lacking(original, "yours"));
+        return sides;
+    }
+
+    /** Returns the parts in which two effects differ: each as it is in both, and its name. @param {RunAct} yours @param {RunAct} theirs */
+    #contrast(yours, theirs) {
+        if (yours.content !== theirs.content) return this.#view.contrast(yours.content, theirs.content);
+        return [[...[yours, theirs].map(({ length = 0 }) => `${(length / 1e6).toLocaleString("en", { maximumFractionDigits: 6 })} ms`), "the exact time"]];
+    }
+
+    /** Describes effects, with one sentence for a packet that goes to several nodes. @param {{ act: RunAct, parts?: string[][] }[]} effects @returns {(string | Node)[][]} */
+    #sentences(effects) {
+        const groups = [...Map.groupBy(effects.filter(({ act }) => act.says), ({ act }) => (act.kind === "Send" ? act.content : act)).values()];
+        const sentences = groups.slice(0, RunComparison.#MOST.acts).map(([{ act, parts = [] }, ...copies]) => {
+            const receivers = new Set(copies.map((copy) => copy.act.to).filter((to) => to !== act.to));
+            const details = parts.flatMap(([field, value], index) => [index === 0 ? ", " : " and ", field ? `where ${field} is ` : "with ", make("mark", {}, RunComparison.#cut(value))]);
+            return [labList([RunComparison.#cut(act.says ?? "", 2), ...[...receivers].map((to) => this.#view.nameOf(to))]), ...details];
+        });
+        const more = groups.length - sentences.length;
+        return more > 0 ? [...sentences, [`${more} more ${more === 1 ? "effect follows" : "effects follow"}`]] : sentences;
+    }
+
+    /** Says what a field is after the event on one side, and marks the elements that the other side lacks. @param {FieldDifference} field @param {number} side */
+    static #field({ name, yours, theirs, isKept }, side) {
+        const [{ open, items, close }, other] = side === 0 ? [yours, theirs] : [theirs, yours];
+        const isShared = (/** @type {string} */ item) => other.items.includes(item);
+        const isLong = items.join(", ").length > RunComparison.#MOST.value && items.some(isShared);
+        const shown = items.filter((item) => !isLong || !isShared(item)).slice(0, isLong ? RunComparison.#MOST.acts : undefined);
+        const elements = shown.map((item) => (isShared(item) ? item : make("mark", {}, RunComparison.#cut(item))));
+        const listed = [...(shown.length < items.length ? ["…"] : []), ...elements].flatMap((element, index) => [index > 0 && ", ", element]);
+        return [name ? make("code", {}, name) : "The state", isKept[side] ? " stays " : " becomes ", make("code", {}, open, ...listed, close)];
+    }
+
+    /** @param {string} text @param {number} [times] the usual length */
+    static #cut(text, times = 1) {
+        const most = times * RunComparison.#MOST.value;
+        return text.length > most ? `${text.slice(0, most)}…` : text;
+    }
+
+    /** Names the faults without any of which the run keeps the guarantee. A crash within the first difference has been told there. */
+    #faults() {
+        const faults = this.#view.events.filter((event) => event.isNeeded && event !== this.#first?.event.crash?.event);
+        if (faults.length === 0) return undefined;
+        const told = (/** @type {RunEvent} */ fault) => ["at ", this.#time(fault), ` ${fault.says}${fault.kind === "Receive" ? ", which is late" : ""}`];
+        if (faults.length > RunComparison.#MOST.faults || faults.some(({ says }) => says.length > RunComparison.#MOST.fault)) {
+            const rows = faults.map((fault) => make("p", { class: "report-prose" }, ...told(fault)));
+            return VerdictReport.fold(`The ${faults.length === 1 ? "fault" : "faults"} that the violation needs`, make("div", {}, ...rows));
         }
-        return sentences.map((parts) => make("p", { class: "report-prose report-contrast" }, ...parts));
-    }
-
-    /** Merges the copies of a packet for several nodes. Returns the verb, the value and the rest of each effect. @param {string[]} effects */
-    static #merged(effects) {
-        const split = effects.map((effect) => {
-            const [, from, message] = /^indicate Deliver \{ from: (\w+), msg: (.*) \}$/.exec(effect) ?? [];
-            if (message) return ["delivers", message, `from ${from}`];
-            const [, verb, timer = "", value, rest = ""] = /^(send|set)( timer)? (.*) (to .*)$/.exec(effect) ?? /^(\w+)( timer)? (.*)$/s.exec(effect) ?? ["", "print", "", effect];
-            return [`${verb}s${timer && " the timer"}`, value, rest.replace(/^to (.*) ms\.\.(.*)/, "to between $1 and $2")];
-        });
-        const groups = Map.groupBy(split, ([verb, value, rest]) => `${verb} ${value} ${verb === "sends" ? "" : rest}`);
-        return [...groups.values()].map(([[verb, value, rest], ...copies]) => [verb, value, verb === "sends" ? labList([rest, ...copies.map((it) => it[2].slice(3))]) : rest]);
-    }
-
-    /** @param {string[][]} effects @param {string[][]} others those of the other side */
-    static #actions(effects, others) {
-        const more = effects.length - RunComparison.#MOST.parts;
-        const parts = effects.slice(0, RunComparison.#MOST.parts).flatMap(([verb, value, rest], index) => [
-            `${index === 0 ? "" : index === effects.length - 1 ? " and " : ", "}${verb} `,
-            RunComparison.#value(value, others.find((other) => other[0] === verb)?.[1]),
-            rest && ` ${rest}`,
-        ]);
-        return more > 0 ? [...parts, ` and has ${more} more ${more === 1 ? "effect" : "effects"}`] : parts;
-    }
-
-    /** Shows a value, and highlights the part in which it differs from another. @param {string} value @param {string} [other] */
-    static #value(value, other = value) {
-        const [own, others] = [value, other].map((it) => it.match(/[\w.]+|[^]/g) ?? []);
-        const common = Math.min(own.length, others.length);
-        let [head, tail] = [0, 0];
-        while (head < common && own[head] === others[head]) head += 1;
-        while (head + tail < common && own.at(-1 - tail) === others.at(-1 - tail)) tail += 1;
-        const [before, middle, after] = [own.slice(0, head), own.slice(head, own.length - tail), own.slice(own.length - tail)].map((it) => it.join(""));
-        const most = RunComparison.#CONTEXT;
-        const start = (/** @type {string} */ text, length = most) => (text.length > length + 10 ? `${text.slice(0, length)}…` : text);
-        if (value === other) return make("code", { title: value }, start(value, 3 * most));
-        return make("code", { title: value }, before.length > most + 10 ? `…${before.slice(-most).replace(/^\w+/, "")}` : before, middle && make("mark", {}, start(middle, 3 * most)), start(after));
-    }
-
-    /** @param {SourceHunk[]} hunks */
-    #listings(hunks) {
-        return hunks.map(({ place, inside, removed, added }) => {
-            const indent = Math.min(...[...removed, ...added].map((line) => line.search(/\S/)));
-            const rows = (/** @type {"del" | "ins"} */ tag, /** @type {string[]} */ lines) => {
-                const more = lines.length - RunComparison.#MOST.lines;
-                const shown = more > 1 ? [...lines.slice(0, -more).map((line) => line.slice(indent)), `… and ${more} more lines`] : lines.map((line) => line.slice(indent));
-                return shown.map((line) => make(tag, {}, line));
-            };
-            return make("div", { class: "report-hunk report-row" }, make("div", {}, VerdictReport.link(place, this.#goTo), inside && `, in ${inside.name}`), ...rows("del", removed), ...rows("ins", added));
-        });
+        return make("p", { class: "report-prose report-faults" }, "The violation needs this: ", ...faults.flatMap((fault, index) => [index > 0 && "; ", ...told(fault)]), ".");
     }
 }

@@ -1,100 +1,184 @@
-// Compares the edited layer with the original, event by event, for as long as the same things happen to both.
-/* global ProgramJudge, SourceEdit */
+// Chooses the difference between an edit's run and the original's that matters: the first that shows outside a node, and on which
+// the violation can depend.
+/* global ProgramJudge, RunPairs, SourceEdit */
 /* exported RunDifferences */
 
-/**
- * @typedef {{ events: RunEvent[], states: RunStates }} ComparedRun
- * @typedef {{ name: string, yours: StateField, theirs: StateField, isKept: boolean[] }} FieldDifference `isKept` says for both whether the event leaves it as it was
- *
- * @typedef {object} RunDifference an event that the two handle differently
- * @property {RunEvent} event
- * @property {RunEvent} original
- * @property {string[]} yours the effects that only the edit has, as the node prints them
- * @property {string[]} theirs those that only the original has
- * @property {boolean} isOrder whether these are the same effects, in another order
- * @property {FieldDifference[]} fields
- */
+/** A pair whose `acts` are only those that have consequences, with the changed lines that its event can reach. @typedef {EventPair & { hunks: SourceHunk[] }} RunDifference */
 
 class RunDifferences {
-    static #TIMER = /^set timer (.*) to (.*)$/;
+    /** The number of packets in a row through which an effect is followed. */
+    static #HOPS = 3;
 
-    /** The first difference, and the first of each other kind that does not follow from it. @type {RunDifference[]} */
-    all = [];
-    /** What makes the runs differ everywhere, if anything does. @type {"design" | "names" | "timeouts" | undefined} */
-    everywhere;
-    /** Whether the same things happen to both until the end of the edit's run. */
-    areParallel = true;
+    /** The difference at which the report opens. @type {RunDifference | undefined} */
+    first;
+    /** A later one that comes from other lines, and does not follow from the first. @type {RunDifference | undefined} */
+    rival;
+    /** An earlier event that has left the node in another state, which is why it acts differently. @type {RunDifference | undefined} */
+    origin;
+    /** Whether the first difference might be harmless. */
+    isUnclear = false;
+    /** Whether the same things happen in both runs. */
+    areParallel;
+    #runs;
     #edit;
+    #pairs;
 
-    /** @param {ComparedRun} yours @param {ComparedRun} theirs @param {SourceEdit} edit */
-    constructor(yours, theirs, edit) {
+    /** @param {ComparedRun} yours @param {ComparedRun} theirs @param {SourceEdit} edit @param {boolean} isStandstill whether the violation is that something never happens */
+    constructor(yours, theirs, edit, isStandstill) {
+        this.#runs = [yours, theirs].map(RunPairs.handled);
         this.#edit = edit;
-        const [events, originals] = [yours, theirs].map((run) => run.events.filter(({ kind }) => kind && kind in ProgramJudge.HANDLERS));
-        /** The kinds of the differences so far, and the timers that both have set alike. */
-        const [kinds, sameTimers] = [new Set(), new Set()];
-        for (const [index, event] of events.entries()) {
-            const original = originals[index];
-            this.areParallel = event.input === original?.input;
-            if (!this.areParallel) break;
-            // Otherwise an earlier difference explains this one.
-            const isFresh = event.value === original.value && this.#haveSameState([yours, event], [theirs, original]);
-            const difference = { event, original, ...RunDifferences.#ofEffects(event, original), fields: this.#ofFields([yours, event], [theirs, original]) };
-            const kind = String([...SourceEdit.words(`${difference.yours} ${difference.theirs} ${difference.fields.map(({ name }) => name)}`)].sort());
-            const reason = this.#reason(difference, sameTimers);
-            if (kind && this.all.length === 0) this.everywhere = reason;
-            if (kind && !kinds.has(kind) && (this.all.length === 0 || (isFresh && !reason))) this.all.push(difference);
-            kinds.add(kind);
-            for (const effect of event.printedEffects ?? []) sameTimers.add(RunDifferences.#timerOf(effect));
-        }
-        if (edit.isRewritten) this.everywhere = "design";
+        this.#pairs = new RunPairs(yours, theirs, edit);
+        this.areParallel = this.#pairs.areParallel;
+        if (edit.isRewritten) return;
+        const horizon = this.#horizon(isStandstill ? [] : yours.events.filter(({ isMarked }) => isMarked));
+        const relevant = this.#pairs.all.filter(({ event }) => event.at <= horizon(event.node));
+        const mattering = relevant.flatMap((pair) => this.#mattering(pair) ?? []);
+        if (mattering.length > 0) this.#chooseAmong(mattering);
+        else this.#guess(relevant);
+        this.origin = this.first && this.#originOf(this.first);
     }
 
-    /** @param {RunEvent} event @param {RunEvent} original */
-    static #ofEffects({ printedEffects: yours = [] }, { printedEffects: theirs = [] }) {
-        const without = (/** @type {string[]} */ all, /** @type {string[]} */ others) => {
-            const left = Map.groupBy(others, String);
-            return all.filter((effect) => left.get(effect)?.pop() === undefined);
-        };
-        const only = { yours: without(yours, theirs), theirs: without(theirs, yours), isOrder: false };
-        // When a timer is set within an event makes no difference, not even to a crash.
-        const [a, b] = [yours, theirs].map((all) => all.filter((effect) => !/^\w+ timer /.test(effect)));
-        const first = a.findIndex((effect, index) => effect !== b[index]);
-        if (only.yours.length + only.theirs.length > 0 || first < 0) return only;
-        return { yours: [a[first]], theirs: [b[first]], isOrder: true };
+    /** @param {RunDifference[]} differences */
+    #chooseAmong(differences) {
+        const [earliest] = differences;
+        const reachesMore = (/** @type {RunDifference} */ later, /** @type {RunDifference} */ first) => later.hunks.some((hunk) => !first.hunks.includes(hunk));
+        const rivalOf = (/** @type {RunDifference} */ first) => differences.find((it) => reachesMore(it, first) && RunDifferences.#isFresh(it));
+        // Other timeouts change every run, and seldom break anything.
+        const isTiming = (/** @type {RunDifference} */ { acts }) => acts.every(({ yours, theirs }) => yours?.kind === "SetTimer" && theirs);
+        this.first = (isTiming(earliest) && rivalOf(earliest)) || earliest;
+        this.rival = this.first === earliest ? rivalOf(earliest) : undefined;
+        const hasUnreached = this.#edit.substantial.some((hunk) => !earliest.hunks.includes(hunk));
+        // The nodes may agree on another encoding, which no receiver has got to use yet.
+        const mayBeHarmless = isTiming(this.first) || this.first.acts.every((act) => this.#isAlwaysOther(act));
+        this.isUnclear = Boolean(this.rival) || (mayBeHarmless && hasUnreached);
     }
 
-    /** Returns whether the fields that both have are equal before the event. @param {[ComparedRun, RunEvent][]} sides */
-    #haveSameState(...sides) {
-        const [yours, theirs] = sides.map(([{ states }, { records: [record], node = 0 }]) => states.fieldsBefore(record, node) ?? []);
-        return yours.every(({ name, printed }) => this.#edit.hasNewName(printed) || (theirs.find((it) => it.name === name)?.printed ?? printed) === printed);
+    /** Takes any difference, because none has consequences within the recorded part. @param {EventPair[]} pairs */
+    #guess(pairs) {
+        const all = pairs.filter(({ acts, fields }) => acts.length + fields.length > 0).map((pair) => this.#withHunks(pair));
+        this.first = all.find(({ acts }) => acts.some((act) => !this.#isRepresentation(act))) ?? all.find(({ fields }) => fields.length > 0);
+        // With one change, every difference comes from it.
+        this.isUnclear = this.#edit.substantial.length > 1;
     }
 
-    /** Compares the fields that both have, and that the event changes in one of them. @param {[ComparedRun, RunEvent][]} sides @returns {FieldDifference[]} */
-    #ofFields(...sides) {
-        const [[before, after], [oldBefore, oldAfter]] = sides.map(([{ states }, { records: [record], node = 0 }]) =>
-            [record, record + 1].map((at) => new Map(states.fieldsBefore(at, node)?.map((field) => [field.name, field]))));
-        return [...after].flatMap(([name, yours]) => {
-            const theirs = oldAfter.get(name);
-            if (!theirs || yours.printed === theirs.printed || this.#edit.hasNewName(yours.printed)) return [];
-            const isKept = [yours.printed === before.get(name)?.printed, theirs.printed === oldBefore.get(name)?.printed];
-            return isKept.every(Boolean) ? [] : [{ name, yours, theirs, isKept }];
+    /** Returns whether both nodes begin an event with the same state and the same input. @param {EventPair} pair */
+    static #isFresh({ event, original, stale }) {
+        return stale.length === 0 && event.content === original.content;
+    }
+
+    /**
+     * Returns for each node the time of its last event that happens before these, in either run. Without any, all events count.
+     * @param {RunEvent[]} violation @returns {(node?: number) => number}
+     */
+    #horizon(violation) {
+        if (violation.length === 0) return () => Infinity;
+        const horizons = this.#runs.map((events) => {
+            const latest = new Map(violation.map(({ node, at }) => [node, at]));
+            for (const { node, at, from, sentAt } of events.toReversed()) {
+                if (sentAt !== undefined && at <= (latest.get(node) ?? -1)) latest.set(from, Math.max(latest.get(from) ?? 0, sentAt));
+            }
+            return latest;
         });
+        return (node) => Math.max(...horizons.map((latest) => latest.get(node) ?? -1));
     }
 
-    /** Returns the name of the timer that an effect sets, without its numbers and nodes. @param {string} effect */
-    static #timerOf(effect) {
-        const timer = RunDifferences.#TIMER.exec(effect)?.[1];
-        return timer === undefined ? undefined : String([...SourceEdit.words(timer)]);
+    /** @param {EventPair} pair */
+    #mattering(pair) {
+        const acts = pair.acts.filter((act) => !this.#isRepresentation(act) && this.#hasConsequences(act, pair));
+        return acts.length > 0 ? this.#withHunks({ ...pair, acts }) : undefined;
     }
 
-    /** Returns why the first difference says nothing about the others, if so. @param {RunDifference} difference @param {Set<string | undefined>} sameTimers */
-    #reason({ yours, theirs }, sameTimers) {
-        const verbs = (/** @type {string[]} */ effects) => String(effects.map((it) => it.split(" ")[0]));
-        if (yours.length === 0 || verbs(yours) !== verbs(theirs)) return undefined;
-        const isExtended = yours.every((it) => /^(send|broadcast) /.test(it));
-        if (this.#edit.hasNewName(String(yours)) && (isExtended || this.#edit.hasOldName(String(theirs)))) return "names";
-        const timers = yours.map(RunDifferences.#timerOf);
-        const areOther = timers.every((timer, index) => timer !== undefined && timer === RunDifferences.#timerOf(theirs[index]) && !sameTimers.has(timer));
-        return areOther ? "timeouts" : undefined;
+    /** @param {EventPair} pair @returns {RunDifference} */
+    #withHunks(pair) {
+        const { event, acts, fields } = pair;
+        const hunks = this.#edit.reachedBy({
+            handler: ProgramJudge.HANDLERS[event.kind ?? ""],
+            input: event.content ?? "",
+            places: event.lines?.flatMap(({ place }) => place ?? []) ?? [],
+            difference: String([...acts.flatMap(({ yours, theirs }) => [yours?.content, theirs?.content]), ...fields.map(({ name }) => name)]),
+        });
+        return { ...pair, hunks };
+    }
+
+    /** Returns whether a packet or a write only says the same in another way. @param {ActDifference} difference */
+    #isRepresentation({ yours, theirs }) {
+        if (!yours || !theirs || !["Send", "Store"].includes(yours.kind)) return false;
+        if (this.#edit.hasNewName(yours.content) || this.#edit.hasOldName(theirs.content)) return true;
+        const isUnderstood = (/** @type {EventPair} */ { event, acts }) =>
+            event.acts?.some((act) => act.isShown && ["Deliver", "Facts"].includes(act.kind) && !acts.some((it) => it.yours === act));
+        return this.#edit.substantial.length > 1 && this.#isAlwaysOther({ yours, theirs }) && this.#receiptsLike(yours).some(isUnderstood);
+    }
+
+    /** Returns whether no packet of this kind has the same content in both runs. @param {ActDifference} difference */
+    #isAlwaysOther({ yours, theirs }) {
+        return yours?.kind === "Send" && Boolean(theirs) && this.#receiptsLike(yours).every(({ event, original }) => event.content !== original.content);
+    }
+
+    /** @param {RunAct} packet */
+    #receiptsLike({ content }) {
+        return this.#pairs.all.filter(({ event }) => event.kind === "Receive" && RunPairs.variantOf(event.content) === RunPairs.variantOf(content));
+    }
+
+    /** @param {ActDifference} difference @param {EventPair} pair */
+    #hasConsequences({ yours, theirs }, { event, original }) {
+        const { kind } = /** @type {RunAct} */ (yours ?? theirs);
+        if (kind === "Deliver" || kind === "Facts") return true;
+        if (kind === "Store") return this.#isMissedAfterCrash(event);
+        const sides = /** @type {[RunAct | undefined, RunEvent][]} */ ([[yours, event], [theirs, original]]);
+        if (kind === "Send") return sides.some(([act, sender], side) => act && this.#receipts(act, sender, side).some((receipt) => this.#isNews(receipt, side)));
+        const timer = /** @type {RunAct} */ (yours ?? theirs).content;
+        return sides.some(([, setter], side) => this.#expiresAlone(timer, setter, side));
+    }
+
+    /** Returns the events that receive a packet, or a retransmission of it. @param {RunAct} packet @param {RunEvent} sender @param {number} side */
+    #receipts({ to, content }, { at }, side) {
+        return this.#runs[side].filter((event) => event.kind === "Receive" && event.node === to && event.at >= at && event.content === content);
+    }
+
+    /** Returns whether a receipt makes its node do what it does not do in the other run. @param {RunEvent} receipt @param {number} side */
+    #isNews(receipt, side) {
+        const pair = this.#pairs.of(receipt);
+        if (!pair || pair.event.at !== pair.original.at) return this.#isActive(receipt, side, RunDifferences.#HOPS);
+        return pair.event.content !== pair.original.content && pair.acts.length + pair.fields.length > 0;
+    }
+
+    /** Returns whether an event changes its node, or sends a packet that changes another. @param {RunEvent} event @param {number} side @param {number} hops @returns {boolean} */
+    #isActive(event, side, hops) {
+        const { changes = [], acts = [] } = event;
+        if (changes.length > 0 || acts.some(({ kind, isShown }) => isShown && ["Deliver", "Store", "Facts"].includes(kind))) return true;
+        const isUnpaired = (/** @type {RunEvent} */ receipt) => this.#pairs.of(receipt)?.original.at !== receipt.at;
+        const next = acts.filter(({ kind }) => kind === "Send" && hops > 0).flatMap((act) => this.#receipts(act, event, side).find(isUnpaired) ?? []);
+        return next.some((receipt) => this.#isActive(receipt, side, hops - 1));
+    }
+
+    /** Only a recovery reads what a node has stored. @param {RunEvent} event */
+    #isMissedAfterCrash({ node, records: [record] }) {
+        const recovery = this.#runs[0].find((later) => later.kind === "Recover" && later.node === node && later.records[0] > record);
+        const pair = recovery && this.#pairs.of(recovery);
+        return Boolean(recovery) && (!pair || pair.acts.length + pair.fields.length + pair.stale.length > 0);
+    }
+
+    /** Returns whether a timer next expires when it does not in the other run, and then does something. @param {string} timer @param {RunEvent} setter @param {number} side */
+    #expiresAlone(timer, { node, records: [record] }, side) {
+        const isAboutIt = (/** @type {RunEvent} */ { kind, content, acts = [] }) =>
+            (kind === "Timeout" && content === timer) || acts.some((act) => act.kind.endsWith("Timer") && act.content === timer);
+        const next = this.#runs[side].find((later) => later.node === node && later.records[0] > record && isAboutIt(later));
+        if (next?.kind !== "Timeout" || next.content !== timer) return false;
+        const pair = this.#pairs.of(next);
+        const isDoing = next.changes?.length || next.acts?.some(({ kind }) => !kind.endsWith("Timer"));
+        return (!pair || pair.event.at !== pair.original.at) && Boolean(isDoing);
+    }
+
+    /** Finds the event since which a field has differed that the node reads in a difference. @param {RunDifference} difference */
+    #originOf({ event, stale }) {
+        const earlier = this.#pairs.all.filter((pair) => pair.event.node === event.node && pair.event.records[0] < event.records[0]);
+        const origins = stale.flatMap((name) => {
+            const pair = earlier.findLast((it) => !it.stale.includes(name));
+            const fields = pair?.fields.filter((field) => field.name === name) ?? [];
+            return pair && fields.length > 0 && pair.event.content === pair.original.content ? this.#withHunks({ ...pair, acts: [], fields }) : [];
+        });
+        const isNamed = (/** @type {RunDifference} */ { hunks, fields: [{ name }] }) =>
+            hunks.some(({ removed, added }) => SourceEdit.words([...removed, ...added].join("\n")).has(name.replace(/.*\./, "")));
+        return origins.find(isNamed) ?? origins.find(({ hunks }) => hunks.length > 0) ?? origins[0];
     }
 }

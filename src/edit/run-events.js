@@ -9,8 +9,8 @@ class RunEvents {
     static #HANDLED = new Set(["Start", "Request", "Receive", "Timeout"]);
     /** The kinds that no node notices. */
     static #OF_NETWORK = new Set(["Lose", "Duplicate", "Forge", "Cut", "Heal"]);
-    /** The effects that a crash can prevent. @type {Record<string, string>} */
-    static #UNDONE = { Send: "a send", Deliver: "a delivery", Store: "a write", TornStore: "the end of a write", SetTimer: "setting a timer", CancelTimer: "cancelling a timer" };
+    /** The effects before and after a crash. @type {Record<string, string>} */
+    static #NOUNS = { Send: "send", Deliver: "indication", Store: "write", TornStore: "part of a write", SetTimer: "timer", CancelTimer: "cancellation" };
     /** The number of events of one sort that a reader takes in at a glance. */
     static #FEW = 10;
     /** The number of an event's effects that are listed. A flood has thousands. */
@@ -37,8 +37,9 @@ class RunEvents {
         this.#group();
         this.#attachFindings(written);
         for (const event of this.all) this.#describe(event, states);
-        if (run.endsInPanic) for (const event of this.#eventsOf([this.#records.length - 1])) event.says += ", and panics";
-        for (const event of [...this.#main(), ...this.#interrupted()]) event.isMain = true;
+        for (const [index, event] of this.all.entries()) this.#describeCrash(event, index);
+        if (run.accident === "panic") for (const event of this.#eventsOf([this.#records.length - 1])) event.says += ", and panics";
+        for (const event of [...this.#main(), ...this.all.filter(({ crash, isNeeded }) => crash || isNeeded)]) event.isMain = true;
         this.#leaveOutMinorFaults();
         EventPath.condense(this.all, Boolean(run.isStandstill));
         if (run.isStandstill || run.omitted || this.all.length === 0) this.all.push(this.#ending());
@@ -93,7 +94,8 @@ class RunEvents {
 
     /** Adds what the judge knows beyond the trace. @param {(texts: string[]) => string[]} written */
     #attachFindings(written) {
-        const { marked, printed, effects = [] } = this.#run;
+        const { marked, printed, effects = [], needed = [] } = this.#run;
+        for (const event of this.#eventsOf(needed)) event.isNeeded = true;
         for (const event of this.#eventsOf(marked)) event.isMarked = true;
         for (const [record, text] of printed) {
             for (const event of this.#eventsOf([record])) event.printed = event.printed ? `${event.printed.trimEnd()}\n${text}` : text;
@@ -114,8 +116,8 @@ class RunEvents {
         const reachesLayer = Boolean(event.lines || event.printed) || event.records.some((record) => !this.#hidden.has(record));
         event.says = this.#sentence(event);
         event.kind = kind;
-        event.value = this.#overview.values[first] ?? undefined;
-        event.input = [kind, node, event.at, details.id ?? details.timer].join();
+        event.content = this.#overview.contents[first] ?? details.timer;
+        if (kind === "Receive") Object.assign(event, this.#journey(first));
         Object.assign(event, this.#outage(event));
         event.node = RunEvents.#OF_NETWORK.has(kind) ? undefined : node;
         event.changes = states.changes(first, node);
@@ -126,22 +128,56 @@ class RunEvents {
         // The picture leaves out what a node sends to itself, but a list of receivers must be complete.
         const packetOf = (/** @type {number} */ record) => this.#records[record].details.packet;
         const drawnPackets = new Set(effects.filter((record) => !this.#hidden.has(record)).flatMap((record) => packetOf(record) ?? []));
-        const shown = effects.filter((record) => event.isHidden || !this.#hidden.has(record) || drawnPackets.has(packetOf(record)));
-        event.effects = RunEvents.#abridged(this.#sentencesOfEffects(shown).map((text) => ({ text })));
+        const shown = new Set(effects.filter((record) => event.isHidden || !this.#hidden.has(record) || drawnPackets.has(packetOf(record))));
+        event.acts = effects.flatMap((record) => this.#act(record, shown.has(record)) ?? []);
+        event.effects = RunEvents.#abridged(this.#sentencesOfEffects([...shown]).map((text) => ({ text })));
         event.lines &&= RunEvents.#abridged(event.lines);
+    }
+
+    /** Returns the sender of the packet that a record receives, and the time at which it was sent. @param {number} record */
+    #journey(record) {
+        let sending = this.#records[record];
+        while (sending.kind !== "Send" && sending.cause !== null) sending = this.#records[sending.cause];
+        return { from: sending.node, sentAt: sending.at };
+    }
+
+    /** @param {number} record @param {boolean} isShown @returns {RunAct | undefined} */
+    #act(record, isShown) {
+        const { kind, at, details } = this.#records[record];
+        if (kind === "Choose") return undefined;
+        const content = this.#overview.contents[record] ?? details.timer ?? JSON.stringify(details.facts);
+        const [to, length] = [this.#trips.get(details.id)?.to, kind === "SetTimer" ? details.due - at : undefined];
+        return { kind, content, to, length, isShown: isShown || kind === "Facts", says: this.#overview.sentences[record] ?? undefined };
+    }
+
+    /** Says of a crash within a handler which effects have happened, and which are lost. @param {RunEvent} event @param {number} index */
+    #describeCrash(event, index) {
+        const { kind, node, details } = this.#records[event.records[0]];
+        const interrupted = kind === "Crash" && typeof details.after_effects === "number" && this.all.slice(0, index).findLast((it) => it.node === node);
+        if (!interrupted) return;
+        const [done, lost] = [interrupted.acts?.map((act) => act.kind), details.undone].map(RunEvents.#counted);
+        interrupted.crash = { event, lost };
+        event.says = `${this.#overview.names[node]} crashes within a handler${done && `, after ${done}`}${lost && `, and so loses ${lost}`}`;
+    }
+
+    /** Counts effects by their kinds. Timers are left out beside other effects, because a crash ends them anyway. @param {string[]} [kinds] */
+    static #counted(kinds = []) {
+        const effects = kinds.filter((kind) => kind in RunEvents.#NOUNS);
+        const lasting = effects.filter((kind) => !kind.endsWith("Timer"));
+        const nouns = Map.groupBy(lasting.length > 0 ? lasting : effects, (kind) => RunEvents.#NOUNS[kind]);
+        const parts = [...nouns].map(([noun, { length }]) => (length > 1 ? `${length} ${noun}s` : `${noun === "indication" ? "an" : "a"} ${noun}`));
+        return parts.length > 0 ? labList(parts) : "";
     }
 
     /** @param {RunEvent} event */
     #sentence({ records }) {
         const { names, sentences } = this.#overview;
-        const { kind, details } = this.#records[records[0]];
+        const { kind } = this.#records[records[0]];
         if (["Cut", "Heal"].includes(kind) && records.length > 1) {
             const links = records.map((record) => this.#records[record]).map((it) => `${names[it.node]} → ${names[it.details.to]}`);
             return `the links ${labList(links)} are ${kind === "Cut" ? "cut" : "healed"}`;
         }
-        const says = sentences[records[0]] ?? kind;
-        const undone = [...new Set(details.undone)].map((effect) => RunEvents.#UNDONE[effect]);
-        return undone.length > 0 ? `${says}, which prevents ${labList(undone)}` : says;
+        return sentences[records[0]] ?? kind;
     }
 
     /** Returns the first effects, and counts the others. @param {{ text: string }[]} all */
@@ -185,14 +221,6 @@ class RunEvents {
             const sender = this.#causeOf(fault);
             fault.isFault = Boolean(sender && (sender.isMain || sender.isMarked) && !fault.isHidden);
         }
-    }
-
-    /** Returns the events during which a node crashed. The sentence of the crash refers to them. */
-    #interrupted() {
-        return this.all.flatMap((crash, index) => {
-            if (typeof this.#records[crash.records[0]].details.after_effects !== "number") return [];
-            return this.all.slice(0, index).findLast(({ node }) => node === crash.node) ?? [];
-        });
     }
 
     /** Returns the events that lead into the run. */
@@ -243,7 +271,8 @@ class RunEvents {
         const says = omitted
             ? `the run goes on with at least ${omitted.toLocaleString("en")} more events and effects, which are left out`
             : this.#pending();
-        return { records: [], end: this.#records.length, at, time, says, isMain: true, isMarked: isStandstill };
+        const effects = this.#run.waited ? [{ text: this.#run.waited }] : [];
+        return { records: [], end: this.#records.length, at, time, says, effects, isMain: true, isMarked: isStandstill };
     }
 
     /** Describes the end of the run, with the packets and timers that remain. */

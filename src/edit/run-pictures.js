@@ -11,6 +11,8 @@ class RunPictures {
     static #MARGIN = 8;
     /** The share of the diagram's height that lies above the current event, where its causes are. */
     static #PAST = 0.85;
+    /** The number of pixels that must be in view above the current event, where the names of the nodes are, and below it. */
+    static #AROUND = { above: 90, below: 25 };
 
     element = make("div", { class: "run-view-pictures" });
     #viewer;
@@ -31,11 +33,10 @@ class RunPictures {
         this.#viewer = viewer;
         this.#overview = overview;
         this.#options = options;
-        const hasBoard = viewer.ask({ Board: { records: 0 } }) !== null;
         this.#diagram = new LabPicture({ choose: options.choose });
         this.element.dataset.nodes = String(names.length);
         fill(this.element,
-            hasBoard && this.#board,
+            overview.has_board && this.#board,
             make("figure", { class: "run lab-diagram" }, this.#extent, this.#diagram.box));
     }
 
@@ -45,9 +46,19 @@ class RunPictures {
      */
     show(event, everything) {
         const board = this.#viewer.ask({ Board: { records: event.end } });
+        this.#board.hidden = !board;
         refill(this.#board, board, () => [board && labSvg(board)]);
         this.#drawPage(event.records[0] ?? event.end - 1, everything);
         this.#point(event);
+    }
+
+    /** Lets the diagram, and if that is not enough the page, scroll until the current event is within the window. */
+    bringIntoView() {
+        const { box, veil } = this.#diagram;
+        const below = () => veil.getBoundingClientRect().top + RunPictures.#AROUND.below - innerHeight;
+        const room = veil.getBoundingClientRect().top - box.getBoundingClientRect().top - RunPictures.#AROUND.above;
+        box.scrollTop += Math.max(0, Math.min(below(), room));
+        if (below() > 0) scrollBy({ top: below(), behavior: "instant" });
     }
 
     /** Draws the page of the diagram that has this record, with the pages before and after it. @param {number} record @param {boolean} everything */

@@ -68,6 +68,11 @@ class RunStates {
         return new Set(constant.map(({ name }) => name));
     }
 
+    /** Returns the fields of a node once it has started. @param {number} node */
+    firstFields(node) {
+        return this.#histories[node][0]?.fields ?? [];
+    }
+
     /** @param {number} record @param {number} node */
     fieldsBefore(record, node) {
         return this.#histories[node].findLast((state) => state.record < record)?.fields;

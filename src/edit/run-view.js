@@ -1,5 +1,5 @@
 // Shows the run of a verdict, event by event, with the pictures of the labs. It asks no program, so it also works on a published site.
-/* global button, fill, make, labEngine, labFiles, labLoad, EventList, EventPath, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates */
+/* global button, fill, make, labEngine, labFiles, labLoad, EventList, EventPath, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates, VerdictReport */
 /* exported RunView */
 
 class RunView {
@@ -27,6 +27,7 @@ class RunView {
     element = make("div");
     #run;
     #viewer;
+    #names;
     #scenes;
     #goTo;
     #pictures;
@@ -35,6 +36,10 @@ class RunView {
     #index = 0;
     #root = make("div", { class: "lab run lab-live lab-report run-view", role: "group", "aria-label": "The run" });
     #caption = make("div", { class: "run-view-caption", "aria-live": "polite" });
+    #ways = make("div");
+    #trouble = make("p", { role: "alert", hidden: true });
+    /** Whether the reader has unfolded the values as the code has them. */
+    #showsCode = false;
     #pager = new LabPager(this.#root, (by) => this.#show(this.#neighbour(by) ?? this.#index));
     /** @type {HTMLInputElement} */
     #slider = make("input", { type: "range", min: "0", "aria-label": "Event", input: () => this.#show(this.#slider.valueAsNumber) });
@@ -50,6 +55,7 @@ class RunView {
         this.#run = run;
         this.#viewer = viewer;
         this.#goTo = goTo;
+        this.#names = overview.names;
         this.#scenes = overview.stage.scenes;
         this.states = new RunStates(run, overview);
         const events = new RunEvents(run, overview, this.states, (texts) => this.written(texts));
@@ -66,12 +72,36 @@ class RunView {
         return this.#viewer.ask({ Written: texts });
     }
 
+    /** Returns the parts in which two values differ: each as it is in both, and the name of its field. @param {string[]} values @returns {string[][]} */
+    contrast(...values) {
+        return this.#viewer.ask({ Contrast: values });
+    }
+
+    /** @param {number} [node] */
+    nameOf(node = 0) {
+        return this.#names[node];
+    }
+
+    /** Puts further buttons below the picture. @param {HTMLElement} ways */
+    offer(ways) {
+        if (ways.parentNode === this.#ways) return;
+        const focused = ways.querySelector(":focus");
+        fill(this.#ways, ways);
+        if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+    }
+
+    /** Moves the current event into the window, unless the reader has scrolled away from the report. @param {HTMLElement} report */
+    bringIntoView(report) {
+        const { top } = report.getBoundingClientRect();
+        if (top > -1 && top < innerHeight / 2) this.#pictures.bringIntoView();
+    }
+
     /** Draws the run at an event. @param {number} index */
     start(index) {
         this.#list = this.#listOf(this.events);
         const head = make("p", {}, make("b", {}, this.#run.about ? "This run: " : "The events"), this.#run.about);
         const { isOriginal } = this.#run;
-        fill(this.#root, isOriginal && head, this.#bar(this.#run), this.#pictures.element, this.#caption,
+        fill(this.#root, isOriginal && head, this.#pictures.element, this.#bar(this.#run), this.#trouble, this.#caption, this.#ways,
             this.states.element, this.states.constants, this.#output(), !isOriginal && head, this.#list.element);
         fill(this.element, this.#root);
         this.#show(index);
@@ -147,11 +177,20 @@ class RunView {
         this.#pager.show(this.#neighbour(-1) !== undefined, this.#neighbour(1) !== undefined);
         const tone = event.isMarked || event.isFault ? "harm" : undefined;
         fill(this.#caption, make("p", { class: "lab-says" }, make("span", { "data-tone": tone }, says)),
-            event.value && make("div", { class: "report-row run-view-value" }, event.value),
-            ...EventList.details({ ...event, effects: event.lines ?? event.effects }, this.#goTo));
+            ...EventList.details(event, this.#goTo), this.#asInCode(event));
         this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
         this.states.show(event, this.#scenes);
         this.#list?.select(index);
+    }
+
+    /** Folds an event's input and effects in full, with their lines. A label has only their gist. @param {RunEvent} event */
+    #asInCode({ kind, content, lines }) {
+        const [value] = content && kind !== "Timeout" ? this.written([content]) : [];
+        if (!value && !lines) return undefined;
+        const rows = [value && make("div", { class: "report-row run-view-value" }, value), ...EventList.details({ effects: lines }, this.#goTo)];
+        const fold = VerdictReport.fold("As the code has it", make("div", {}, ...rows), this.#showsCode);
+        fold.addEventListener("toggle", () => (this.#showsCode = fold.open));
+        return fold;
     }
 
     /** Replaces the view by a lab whose nodes run the reader's code. @param {NonNullable<JudgedRun["live"]>} live */
@@ -163,6 +202,7 @@ class RunView {
         const progress = make("p", {}, "Compiling your code for the lab …");
         const begin = performance.now();
         const clock = setInterval(() => fill(progress, `Compiling your code for the lab … ${Math.round((performance.now() - begin) / 1000)} s`), 1000);
+        this.#trouble.hidden = true;
         fill(this.element, back, progress, box);
         back.focus();
         try {
@@ -172,7 +212,8 @@ class RunView {
             if (box.isConnected) this.#lab = new Lab(box, /** @type {ProgramEngine} */ (engine), address);
         } catch (error) {
             const why = error instanceof Error ? error.message : "Its scripts cannot be loaded.";
-            fill(box, make("p", { role: "alert" }, `The lab cannot be started. ${why}`));
+            Object.assign(this.#trouble, { hidden: false, textContent: `The lab cannot be started. ${why}` });
+            if (box.isConnected) this.#handBack();
         } finally {
             clearInterval(clock);
             progress.remove();

@@ -50,7 +50,7 @@ class RunControls {
         this.#judged = { verdict, files };
         /** @type {ConstructorParameters<typeof SourceEdit>} */
         const edit = [this.#program.files, files, /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.masked];
-        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [], edit });
+        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [], edit: this.#program.isExercise ? undefined : edit });
         this.#setRunning(undefined);
         this.update();
         if (this.#isStale()) return;

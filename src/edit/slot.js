@@ -95,16 +95,23 @@ class EditorSlot {
     /** Opens the editor that the page's address names. This never runs any code, and changes no draft. */
     openAtAddress() {
         for (let fold = this.#box.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
-        const { find, files, isDamaged } = EditLink.read(location.hash);
+        const { find, put, files = this.#replacing(find, put), isDamaged } = EditLink.read(location.hash);
         const fits = [...(files?.keys() ?? [])].every((module) => this.#program.files.some((file) => file.module === module));
         if (files && fits) this.#openLinked(files);
         const panel = this.open();
         if (isDamaged || !fits) panel.notify(EditLink.DAMAGED);
         panel.frame.scrollIntoView({ block: "center", behavior: "instant" });
         const { editor } = panel.tabs.current;
-        const found = find ? editor.text().indexOf(find) : -1;
-        if (find && found >= 0) editor.select(found, found + find.length);
+        const wanted = (files && put) || find;
+        const found = wanted ? editor.text().indexOf(wanted) : -1;
+        if (wanted && found >= 0) editor.select(found, found + wanted.length);
         editor.focus();
+    }
+
+    /** Returns the last file that has a text, with another text in its place. @param {string | null} find @param {string | null} put */
+    #replacing(find, put) {
+        const file = find && put !== null && this.#program.files.findLast(({ text }) => text.includes(find));
+        return file ? new Map([[file.module, file.text.replace(find, () => put)]]) : undefined;
     }
 
     /** Shows the files of a link, with their changes, in drafts that are not stored. @param {Map<string, string>} files */

@@ -20,6 +20,8 @@ class SourceEdit {
 
     /** @type {SourceHunk[]} */
     hunks;
+    /** Those that do more than rename something. @type {SourceHunk[]} */
+    substantial;
     isRewritten;
     #functions;
     #source;
@@ -34,6 +36,7 @@ class SourceEdit {
         this.#source = after.map(({ text }) => masked(text)).join("\n");
         this.#functions = after.flatMap(({ tab, text }) => SourceEdit.#functionsIn(tab, masked(text).split("\n")));
         this.hunks = after.flatMap((file, index) => this.#hunksOf(before[index].text, file));
+        this.substantial = this.hunks.filter((hunk) => !this.#isRenaming(hunk));
         const edited = before.filter(({ text }, index) => text !== after[index].text);
         const [all, removed] = [edited.flatMap(({ text }) => text.split("\n")), this.hunks.flatMap((it) => it.removed)].map((lines) => lines.filter(SourceEdit.#code).length);
         this.isRewritten = removed > SourceEdit.#REWRITTEN.lines && removed > SourceEdit.#REWRITTEN.share * all;
@@ -54,25 +57,30 @@ class SourceEdit {
         return [...SourceEdit.words(text)].some((word) => this.#oldWords.has(word) && !this.#newWords.has(word));
     }
 
+    /** Returns whether a name is only in one of the two versions. @param {string} name */
+    isRenamed(name) {
+        return this.#oldWords.has(name) !== this.#newWords.has(name);
+    }
+
     /**
-     * Returns the hunks that an event can reach, the likeliest first. If it reaches none, `orAny` asks for the others.
+     * Returns the substantial hunks that an event can reach, the likeliest first.
      * @param {object} event
      * @param {string} event.handler @param {string} event.input its request, packet or timer
      * @param {CodePlace[]} event.places the lines of its effects @param {string} event.difference the effects and fields in which it differs
-     * @param {boolean} orAny
      */
-    reachedBy({ handler, input, places, difference }, orAny) {
+    reachedBy({ handler, input, places, difference }) {
         const certain = this.#functions.filter((it) => places.some((place) => SourceEdit.#contains(it, place)));
-        const reached = this.#reached([...this.#functions.filter(({ name }) => name === handler), ...certain], SourceEdit.words(input));
-        // To rename something changes nothing that it does.
-        const hunks = [this.hunks.filter((it) => !this.#isRenaming(it)), this.hunks].find(({ length }) => length > 0) ?? [];
-        const isReached = (/** @type {SourceHunk} */ { inside, place }) => inside && reached.get(inside)?.has(place.line);
-        const outside = hunks.filter(({ inside }) => !inside);
-        const candidates = [hunks.filter(isReached), ...(orAny ? [outside, hunks] : [])].find(({ length }) => length > 0) ?? [];
+        // A label has the words of a variant in lower case.
+        const variants = new Set([...SourceEdit.words(input), /^"([a-z ]+)/.exec(input)?.[1].replace(/(?:^| )(\w?)/g, (_, first) => first.toUpperCase()) ?? ""]);
+        const reached = this.#reached([...this.#functions.filter(({ name }) => name === handler), ...certain], variants);
+        const used = SourceEdit.words([...reached].flatMap(([{ first, lines }, numbers]) => [...numbers].map((line) => lines[line - first])).join("\n"));
+        const isReached = (/** @type {SourceHunk} */ { inside, place, added }) =>
+            (inside ? reached.get(inside)?.has(place.line) : added.some((line) => used.has(/\bconst (\w+)/.exec(line)?.[1] ?? "")));
+        const candidates = this.substantial.filter(isReached);
         const words = SourceEdit.words(difference);
         const score = (/** @type {SourceHunk} */ { inside, removed, added }) => {
             const shared = [...SourceEdit.words([...removed, ...added].join("\n"))].filter((word) => words.has(word));
-            return Math.min(shared.length, 2) + (inside && certain.includes(inside) ? 2 : 0);
+            return Math.min(shared.length, 2) + (inside && certain.includes(inside) ? 2 : 0) + (removed.length > 0 ? 0.5 : 0);
         };
         return candidates.toSorted((a, b) => score(b) - score(a));
     }
@@ -86,7 +94,7 @@ class SourceEdit {
 
     /** Returns whether the edit declares a name. `if` for `while`, or `min` for `max`, is new too, but no renaming. @param {string} name */
     #isDeclared(name) {
-        return this.hasNewName(name) && new RegExp(`\\b(let|mut|fn|const|struct|enum|type) ${name}\\b|^\\s*(pub )?${name}(:[^:]|,$)`, "m").test(this.#source);
+        return this.hasNewName(name) && new RegExp(`\\b(let|mut|fn|const|struct|enum|type) ${name}\\b|^\\s*(pub )?${name}(:[^:]|,$${/^[A-Z]/.test(name) ? "|\\(| \\{" : ""})`, "m").test(this.#source);
     }
 
     /**
@@ -151,15 +159,21 @@ class SourceEdit {
         const [old, now] = [before, text].map((it) => it.split("\n"));
         const letter = (/** @type {string} */ line) => letters.get(line) ?? letters.set(line, String.fromCharCode(0x4e00 + letters.size)).get(line);
         const [a, b] = [old, now].map((lines) => lines.map((line) => `${letter(SourceEdit.#code(line))}\n`.padEnd(width)).join(""));
-        /** @type {SourceHunk[]} */
-        const hunks = [];
+        /** @type {number[][]} */
+        const ranges = [];
         CodeEditor.changesBetween(a, b).iterChanges((/** @type {number[]} */ ...bounds) => {
             const [fromOld, toOld, from, to] = bounds.slice(0, 4).map((offset) => Math.ceil(offset / width));
+            const last = ranges.at(-1);
+            // A new function begins with its own first line, and not with the brace that ends the previous one.
+            const shift = Number(fromOld === toOld && [now[from], now[to]].every((line) => line?.trim() === "}"));
+            if (last?.[3] === from) last.splice(0, 4, last[0], toOld, last[2], to);
+            else ranges.push([fromOld, toOld, from + shift, to + shift]);
+        });
+        return ranges.flatMap(([fromOld, toOld, from, to]) => {
             const [removed, added] = [old.slice(fromOld, toOld), now.slice(from, to)].map((lines) => lines.filter(SourceEdit.#code));
             const place = { tab, line: from + 1 + Math.max(0, now.slice(from, to).findIndex(SourceEdit.#code)) };
             const inside = this.#functions.findLast((it) => SourceEdit.#contains(it, place));
-            if (removed.map(SourceEdit.#code).join("") !== added.map(SourceEdit.#code).join("")) hunks.push({ place, removed, added, inside });
+            return removed.map(SourceEdit.#code).join("") === added.map(SourceEdit.#code).join("") ? [] : [{ place, removed, added, inside }];
         });
-        return hunks;
     }
 }

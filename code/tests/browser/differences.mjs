@@ -1,23 +1,20 @@
 // What a report says about the difference between an edit and the original. page-judge.mjs runs these with the page's judge.
 import assert from "node:assert/strict";
-import { opened, press, retype } from "./editor-hands.mjs";
-import { edited, judged } from "./judged-edits.mjs";
+import { inView, opened, press, retype } from "./editor-hands.mjs";
+import { judged } from "./judged-edits.mjs";
+import { shownReport, untruths } from "./report-truth.mjs";
 import { sweep } from "./sweeps.mjs";
 
 const README = ["fifo.rs", "while let", "if let"];
 const NEVER_RESTORES = ["heartbeat.rs", "ctx.indicate(Suspicion::Restore(from));", ""];
 
-/** Judges an edit, shows its report, and returns what that says about the difference. */
+/** Judges an edit, shows its report, and returns the text of its verdict, which must be true of the run. */
 async function differenceOf({ page, programs }, harness, edits) {
     const { program } = programs.get(harness);
     const { verdict } = await judged(page, program, edits);
     assert.equal(verdict.outcome, "broken", verdict.output);
-    await page.evaluate(`labLoad(["dom", ...["libraries", "code", "report", "run-view"].map((name) => "../edit/" + name)]).then(() => {
-        const report = new VerdictReport({ goTo() {} });
-        document.querySelector("main").replaceChildren(report.element);
-        report.show(${JSON.stringify(verdict)}, { edit: [...${JSON.stringify([program.files, edited(program, edits)])}, notebook.masked] });
-    })`);
-    return page.locator(".report-difference").innerText();
+    assert.deepEqual(untruths(verdict, edits, await shownReport(page, program, edits, verdict)), []);
+    return page.locator(".report-verdict").innerText();
 }
 
 /** Returns the edit that replaces a word wherever a file has it. */
@@ -33,28 +30,72 @@ async function firstDifference({ page, programs, url }) {
     const line = await retype(box, README[1], README[2]);
     await press(box, "Run");
     const [difference, caption] = [await box.locator(".report-difference").innerText(), box.locator(".run-view-caption:visible")];
-    assert.match(difference, /first difference is at 11 ms: B receives "alfa, 1"[^]*The original delivers "bravo" from A, and yours does not/);
-    assert.match(difference, new RegExp(`fifo.rs:${line}, in on_receive\\s+while let.*\\s+if let`));
+    assert.match(difference, /first difference that matters is at 11 ms: B receives "alfa, 1"[^]*original\s+B delivers bravo[^]*yours\s+B does not/);
+    assert.match(difference, new RegExp(`fifo.rs:${line}, in on_receive:\\s+original\\s+while let.*\\s+yours\\s+if let`));
     assert.match(await caption.innerText(), /^11 ms: B receives "alfa, 1"/);
     await press(box, "Show the original's run");
-    assert.match(await caption.innerText(), /^11 ms[^]*msg: "alfa"[^]*msg: "bravo"/);
+    assert.match(await caption.innerText(), /^11 ms[^]*delivers alfa[^]*delivers bravo/);
     await press(box, "Go to the violation");
     assert.match(await caption.innerText(), /the run ends with/);
 }
 
-async function harmlessChanges(tools) {
-    const inRequest = ["fifo.rs", "self.last_sent[to] += 1;", 'println!("sent");\n        self.last_sent[to] = self.last_sent[to] + 1;'];
-    const said = await differenceOf(tools, "fifo_link", [renaming(tools, "fifo_link", "buffer", "waiting"), inRequest, README]);
-    assert.match(said, /first difference is at 11 ms[^]*The original delivers "bravo"[^]*if let/);
-    assert.doesNotMatch(said, /last_sent|further/);
+async function fromTheFrontPage({ page, url, requests }) {
+    for (const [width, height] of [[1280, 800], [390, 844]]) {
+        await page.setViewportSize({ width, height });
+        await page.goto(`${url}introduction.html`);
+        await inView(page.getByRole("link", { name: "Break it" }));
+        await page.getByRole("link", { name: "Break it" }).click();
+        await inView(page.locator(".program-run"));
+        await page.locator(".program-run").click();
+        await page.locator(".report[data-outcome=broken] .run-view:visible").waitFor();
+        await inView(page.locator(".report-headline"));
+        await inView(page.locator(".run-view:visible .lab-diagram .lab-chosen").first());
+    }
+    assert.deepEqual(requests, []);
 }
 
-async function everywhere(tools) {
+async function falseSentences({ page, programs }) {
+    const { program } = programs.get("fifo_link");
+    const { verdict } = await judged(page, program, [README], { isFresh: false });
+    const report = await shownReport(page, program, [README], verdict);
+    const [contrast] = report.contrasts;
+    assert.deepEqual(untruths(verdict, [README], report), []);
+    for (const change of [
+        { red: [verdict.steps[1].name] },
+        { headline: report.headline.replace("bravo", "alfa") },
+        { contrasts: [{ ...contrast, says: contrast.says.replace("11 ms", "12 ms") }] },
+        { contrasts: [{ ...contrast, yours: "B sets the timer to 5 ms. " }] },
+        { contrasts: [{ ...contrast, original: 'B delivers Deliver { msg: "bravo" }. ' }] },
+        { faults: ["at 1 ms A crashes"] },
+        { lines: [] },
+        { picture: "" },
+    ]) assert.notDeepEqual(untruths({ ...verdict, run: { needed: [], ...verdict.run } }, [README], { ...report, ...change }), [], JSON.stringify(change));
+}
+
+async function harmlessChanges(tools) {
+    const renumbered = [["fifo.rs", "PerNode::new(n, 1)", "PerNode::new(n, 0)"], ["fifo.rs", "(msg, self.last_sent[to])", "(msg, self.last_sent[to] - 1)"]];
+    const said = await differenceOf(tools, "fifo_link", [...renumbered, README]);
+    assert.match(said, /that matters is at 11 ms[^]*original\s+B delivers bravo[^]*if let[^]*last_sent\[to\] - 1/);
+}
+
+async function renamedAndSlower(tools) {
     const renamed = await differenceOf(tools, "failure_detector", [renaming(tools, "failure_detector", "Heartbeat", "Ping"), NEVER_RESTORES]);
     const slower = await differenceOf(tools, "failure_detector", [["heartbeat.rs", "PerNode::new(n, timeout)", "PerNode::new(n, timeout + MILLIS)"], NEVER_RESTORES]);
-    assert.match(renamed, /everywhere, because its values have other names or fields \(Ping/);
-    assert.match(slower, /everywhere, because it has other timeouts/);
-    assert.doesNotMatch(renamed + slower, /first difference is/);
+    assert.match(renamed, /that matters is at[^]*original\s+\w restores/);
+    assert.match(slower, /unclear which difference|original\s+\w restores/);
+}
+
+async function orderAndCrash(tools) {
+    const early = ["two_phase.rs", "let yes = self.workspace.can_commit(tx);", "let yes = self.workspace.can_commit(tx);\n        ctx.send(from, Packet::Vote(tx, yes));"];
+    const said = await differenceOf(tools, "two_phase_commit", [early]);
+    assert.match(said, /same effects in another order[^]*original\s+\w stores [^]*yours\s+\w sends "vote T1, true".*crashes, and so loses a write/);
+    assert.doesNotMatch(said, /not voted/);
+}
+
+async function drift(tools) {
+    const said = await differenceOf(tools, "commit_wait", [["spanner/commit_wait.rs", "wait + wait / 1_000", "wait"]]);
+    assert.match(said, /needs this: .* ppm fast/);
+    assert.doesNotMatch(said, /original breaks/);
 }
 
 async function paxos(tools) {
@@ -86,7 +127,11 @@ async function untested({ page, programs }, code, expected) {
 export const DIFFERENCES = {
     "a report opens at the first difference, and leads to the violation and to the original's run": firstDifference,
     "harmless changes do not hide the first difference": harmlessChanges,
-    [sweep("renamed packets and other timeouts differ everywhere, and nothing is guessed")]: everywhere,
+    "README's edit is one click from the front page, and its report begins with the event in view": fromTheFrontPage,
+    "a false sentence in a report is noticed": falseSentences,
+    [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
+    [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,
+    "Spanner without its margin fails in a run that the original survives": drift,
     "Paxos has the judge of the page, its own names and a first difference": paxos,
     [sweep("an Algorithm that needs a whole trace keeps its quick runs")]: beyondTheJudge,
     "a solution of one's own is compared with nothing": ownSolution,

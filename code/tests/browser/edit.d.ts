@@ -10,5 +10,7 @@ interface ProgramRunner {
     verdicts?: Record<string, string>;
     masked(code: string): string;
     load(bundle: string): Promise<string>;
+    /** The sentence with which a refusal recommends `cargo book serve`. */
+    advice: string;
     withModules(code: string, bundle: string): string;
 }

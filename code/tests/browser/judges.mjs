@@ -6,6 +6,7 @@ import { createInterface } from "node:readline";
 import { isDeepStrictEqual } from "node:util";
 import { gzipSync } from "node:zlib";
 import { judged, openForJudging } from "./judged-edits.mjs";
+import { shownReport, untruths } from "./report-truth.mjs";
 import { judgingPage, mutantsAsEdits, ROOT } from "./suggested-edits.mjs";
 
 const { SITE: site, ONLY: pattern = "" } = process.env;
@@ -71,6 +72,7 @@ for (const edit of cases) {
     const expected = "topic" in edit ? ["holds"] : ["broken", "accident"];
     const isRight = b.judge === "thorough" && expected.includes(b.outcome);
     const wrong = [...differences({ ...a, run: 0 }, { ...b, run: 0 }), ...differences(a.run, b.run).map((key) => `run.${key}`), ...(isRight ? [] : [`WRONG: ${b.headline}`])];
+    if (isRight && !("topic" in edit)) wrong.push(...untruths(b, edit.edits, await shownReport(page, programs.get(edit.harness).program, edit.edits, b)));
     const { bytes, seconds, memory, reply = "" } = playground.used.at(-1);
     const size = `${(reply.length / 1e6).toFixed(1)} (${(gzipSync(reply).length / 1e6).toFixed(1)})`;
     const costs = [local.seconds.toFixed(1), (published.seconds - seconds).toFixed(1), Math.round(bytes / 1e3), seconds.toFixed(1), Math.round(memory / 1e6), size];

@@ -1,10 +1,13 @@
 // The judge of a published site, with the stand-in for the Playground. judges.mjs compares it with that of `cargo book serve`.
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 import { join } from "node:path";
 import { DIFFERENCES } from "./differences.mjs";
 import { opened, press, retype } from "./editor-hands.mjs";
 import { judged, openForJudging, programsIn, usePlayground } from "./judged-edits.mjs";
+import { shownReport } from "./report-truth.mjs";
 import { sweep } from "./sweeps.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
 
@@ -60,7 +63,10 @@ async function accidents({ page, programs }, cases) {
         assert.match(`${verdict.outcome} ${verdict.judge}: ${verdict.headline}`, new RegExp(`^accident thorough: .*${expected}`));
         assert.match(verdict.run.printed.at(-1)[1], /^number \d/);
         if (expected.includes("panics")) assert.deepEqual(verdict.places, [{ line: lineOf(program, "while let"), tab: "fifo.rs" }]);
-        if (expected.includes("never returns")) assert.equal(verdict.places[0].line, lineOf(program, "fn on_receive"));
+        if (!expected.includes("never returns")) continue;
+        assert.equal(verdict.places[0].line, lineOf(program, "fn on_receive"));
+        await shownReport(page, program, inserting(code), verdict);
+        assert.match(await page.locator(".report-verdict").innerText(), /The event is at .*: B receives "bravo, 2" from A/);
     }
 }
 
@@ -69,7 +75,7 @@ async function failures({ page, programs }) {
     await page.route("**/evaluate.json", (route) => route.fulfill(QUICK_PASS));
     const success = (code) => ({ json: { success: true, code, stderr: "" } });
     for (const [reply, expected] of [
-        [undefined, /did not answer the request/],
+        [undefined, /cannot be reached/],
         [{ status: 500, json: { error: "The operation timed out: deadline has elapsed" } }, /gave up after 10 s/],
         [{ status: 429 }, /too much to do/],
         [{ status: 404 }, /does not know \(status 404\)/],
@@ -85,6 +91,47 @@ async function failures({ page, programs }) {
         assert.match(verdict.remarks.at(-1), /quick runs took over/);
         assert.match(verdict.remarks.at(-1), expected);
     }
+}
+
+async function unreachable({ page, programs, url }) {
+    await page.route(/\/(compile|evaluate.json)$/, (route) => route.abort());
+    const { verdict } = await judged(page, programs.get("fifo_link").program, README);
+    assert.deepEqual([verdict.headline, verdict.remarks], ["The Rust Playground cannot be reached.", undefined]);
+    await page.goto(`${url}introduction.html`);
+    await page.getByRole("link", { name: "Break it" }).click();
+    await page.locator(".program-run").click();
+    await press(page.locator(".report"), "Take over");
+    assert.match(await page.locator(".run-view [role=alert]:visible").innerText(), /cannot be reached/);
+    assert.ok(await page.locator(".run-view:visible .lab-diagram").isVisible());
+}
+
+/** The page's timeouts are fired by hand: all but the latest, after each piece of the reply. */
+async function slowReply({ page, programs }) {
+    const PIECE = 5e6;
+    let reply;
+    const server = createServer((request, response) => {
+        const headers = { "Access-Control-Allow-Origin": "*", "Access-Control-Allow-Headers": "*" };
+        if (request.method !== "POST") return response.writeHead(204, headers).end();
+        reply = response.writeHead(200, { ...headers, "Content-Length": 3 * PIECE });
+        reply.write(" ".repeat(PIECE));
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    await page.route("**/evaluate.json", (route) => route.fulfill(QUICK_PASS));
+    await page.evaluate(`notebook.playground = "http://127.0.0.1:${server.address().port}";
+        window.timeouts = [];
+        AbortSignal.timeout = () => timeouts[timeouts.push(new AbortController()) - 1].signal;
+        window.onProgress = ({ says }) => (window.says = says); 0`);
+    const judging = judged(page, programs.get("fifo_link").program, README);
+    for (const megabytes of [5, 10]) {
+        await page.waitForFunction(`window.says === "Receiving the compiled code: ${megabytes}.0 of 15.0 MB"`);
+        await page.evaluate("timeouts.slice(0, -1).forEach((it) => it.abort())");
+        if (megabytes === 5) reply.write(" ".repeat(PIECE));
+    }
+    // Earlier pieces may still be on their way, each of which would renew the timeout.
+    await page.evaluate("setInterval(() => timeouts.at(-1).signal.aborted || says.includes('Receiving') && timeouts.at(-1).abort(), 50); 0");
+    assert.match((await judging).verdict.remarks.at(-1), /has sent nothing for a minute/);
+    server.closeAllConnections();
+    server.close();
 }
 
 async function withoutModule({ page, programs }) {
@@ -139,13 +186,15 @@ const TESTS = {
     "unchanged code and README's edit need no network, and the recording is what the judge says": recordedVerdicts,
     "from a disk, a recorded edit has its verdict, and others have the quick runs": fromDisk,
     "a program is sent once, and one at a time": fewRequests,
-    "an overflow and an endless loop have their event and their prints": (it) => accidents(it, [["let _ = 1 - number;", "panics: attempt to subtract"], ["while number == 2 {}", "`on_receive` never returns when B receives `?\\(\"bravo"]]),
+    "an overflow and an endless loop have their event and their prints": (it) => accidents(it, [["let _ = 1 - number;", "panics: attempt to subtract"], ["while number == 2 {}", "`on_receive` never returns"]]),
     [sweep("further accidents have their event")]: (it) => accidents(it, [
         ["fn deeper(n: u64) -> u64 { deeper(n + 1) + 1 } deeper(0);", "stack overflows"],
         ["let mut all = Vec::new(); loop { all.push(vec![0_u8; 1 << 24]); }", "memory runs out"],
         ["ctx.send(from, (self.buffer[&(from, number)].clone(), 0)); ctx.send(from, (self.buffer[&(from, number)].clone(), 0));", "never come to rest"],
     ]),
     "however the compiler fails, the quick runs take over and the report says why": failures,
+    "an unreachable Playground gets one sentence, and Take over keeps the picture": unreachable,
+    "a large reply shows its progress, and is given up only when nothing arrives": slowReply,
     "without the judge's module the quick runs find the mistake, and the next Run tries again": withoutModule,
     "the reader's module gets no other function than those that it is lent": confined,
     "each step shows as it passes, and Stop keeps them and ends the workers": stepsAndStop,

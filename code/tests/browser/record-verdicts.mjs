@@ -1,9 +1,10 @@
 // Records the verdicts on the edits that README and the lessons suggest, and on the starters, if BLESS is set.
-// Otherwise it fails if a recording differs from a fresh verdict. SITE is the folder of a built notebook.
+// Otherwise it fails if a recording differs from a fresh verdict. Each report must be true. SITE is the folder of a built notebook.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { judged } from "./judged-edits.mjs";
+import { shownReport, untruths } from "./report-truth.mjs";
 import { judgingPage, mutantsAsEdits, ROOT } from "./suggested-edits.mjs";
 
 const FOLDER = join(ROOT, "code/live/judge/recorded");
@@ -24,11 +25,15 @@ await page.evaluate(`labLoad(["pool", "compiler", "judge-instance", "page-judge"
 const starters = [...programs.keys()].filter((it) => it.endsWith("-starter")).map((harness) => ({ name: harness, harness, edits: [] }));
 /** The JSON of each verdict, by the name of its file. @type {Map<string, string>} */
 const fresh = new Map();
+let untrue = 0;
 for (const { name, harness, edits } of [...mutantsAsEdits(programs).filter((it) => it.isSuggested), ...starters]) {
     const { verdict } = await judged(page, programs.get(harness)?.program, edits);
     console.log(`${name} in ${harness}: ${verdict.outcome}`);
     if (verdict.judge !== "thorough" || !["broken", "accident"].includes(verdict.outcome)) throw new Error(`the page does not reject ${name}: ${verdict.headline} ${verdict.remarks}`);
     const [key, json] = /** @type {string[]} */ (await page.evaluate("recording"));
+    const wrong = edits.length > 0 ? untruths(verdict, edits, await shownReport(page, programs.get(harness)?.program, edits, verdict)) : [];
+    for (const sentence of wrong) console.log(`FAILED  ${name}: ${sentence}`);
+    untrue += Number(wrong.length > 0);
     fresh.set(`${harness}.${key}.js`, json);
 }
 await browser.close();
@@ -43,6 +48,6 @@ for (const file of stale) {
     else if (json === undefined) rmSync(join(FOLDER, file));
     else writeFileSync(join(FOLDER, file), `((window.notebook ??= {}).verdicts ??= {})["${file.split(".")[1]}"] = "${gzipSync(json, { level: 9 }).toString("base64")}";\n`);
 }
-const failed = isWriting ? 0 : stale.length;
+const failed = untrue + (isWriting ? 0 : stale.length);
 console.log(`${fresh.size - failed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);

@@ -43,7 +43,8 @@ interface ReportedEvent {
     lostAt?: string;
     /** Says how often the round of a cycle comes that ends with this event. */
     repeats?: string;
-    effects?: { text: string; place?: CodePlace }[];
+    /** An effect `isLost` if the node crashes before it. */
+    effects?: { text: string; place?: CodePlace; isLost?: boolean }[];
     changes?: { name: string; before?: string; after: string }[];
     printed?: string;
 }

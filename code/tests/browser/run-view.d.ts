@@ -10,8 +10,9 @@ interface RunOverview {
     hidden: number[];
     times: string[];
     sentences: (string | null)[];
-    /** The request or the packet of each record, without the headers of lower layers. */
-    values: (string | null)[];
+    /** The request, the packet, the indication or the write of each record as the node prints it, without the headers of lower layers. */
+    contents: (string | null)[];
+    has_board: boolean;
     /** The fields of each of the run's `states`. */
     fields: StateField[][];
 }
@@ -42,14 +43,34 @@ interface RunEvent extends ReportedEvent {
     /** The number of records that have happened once it is over. */
     end: number;
     at: number;
-    /** Is the same for two events if the same happens to the same node at the same time, whatever a packet contains. */
-    input?: string;
+    /** For a receipt: the sender, and the time at which it sent the packet. */
+    from?: number;
+    sentAt?: number;
+    acts?: RunAct[];
+    /** The crash within it, and the effects that this prevents, in words. */
+    crash?: { event: RunEvent; lost: string };
+    /** Whether the run keeps the guarantee without this fault, or if this packet is not late. */
+    isNeeded?: boolean;
     /** The effects of the reader's layer as it prints them, for comparisons. */
     printedEffects?: string[];
-    /** The `{:?}` of its request or packet, of which the sentence has only a label. */
-    value?: string;
+    /** The `{:?}` of its request, packet or timer, of which the sentence has only a label. */
+    content?: string;
     /** The effects in full, with their lines. The list has only their shorter sentences. */
     lines?: ReportedEvent["effects"];
     /** Whether only the picture of all layers shows it. */
     isHidden?: boolean;
+}
+
+/** An effect of a node as the trace has it, or a change of its facts. */
+interface RunAct {
+    kind: string;
+    content: string;
+    /** The receiver of a packet. */
+    to?: number;
+    /** The duration of a timer. */
+    length?: number;
+    /** Whether it concerns more than lower layers. */
+    isShown: boolean;
+    /** Its sentence in the picture. */
+    says?: string;
 }

@@ -77,6 +77,7 @@ async function stepping(page) {
     await press(view, "Back");
     assert.match(await caption(view), /B receives "alfa, 1"[^]*next: \{A: 1, B: 1\} → \{A: 2, B: 1\}/);
     assert.deepEqual(await view.locator(".run-view-states mark").allInnerTexts(), ["{A: 2, B: 1}"]);
+    await view.getByText("As the code has it").click();
     await view.locator(".run-view-caption button").click();
     assert.equal(await view.getAttribute("data-line"), "7");
     await page.keyboard.press("ArrowLeft");
@@ -123,7 +124,7 @@ async function faultsInLongRun(page) {
         records.push(record(10 * ordinal + 1, B, { Lose: { id: `A>B#${ordinal}`, why: "Down" } }, timeout + 1));
     }
     const view = await show(page, run);
-    assert.match((await view.locator(".report-fault").allInnerTexts()).join(), /is lost[^]*B crashes, and so 1001 packets are lost\s*$/);
+    assert.match((await view.locator(".report-fault").allInnerTexts()).join(), /is lost[^]*B crashes\s*$/);
     assert.match(await view.locator(".report-events").last().innerText(), /This event comes 1001 times in a row/);
     assert.ok(await view.locator(".report-event").count() < 12, "one round stands for the cycle");
     assert.match(await view.locator(".run-view-states").innerText(), /B is down/);
@@ -154,7 +155,8 @@ async function language(page) {
     run.states = run.states.map(([event, node, state]) => [event, node, String(state).replace(/ }$/, `, patience: 200000000, last: ${86_400e9 + Number(event) * 1.25e6} }`)]);
     const view = await show(page, run);
     await press(view, "Back");
-    assert.match(await caption(view), /Q receives "alfa, 1" from P\s+\("alfa", 1\)\s[^]*last: 7.5 ms → 11.25 ms/);
+    await view.getByText("As the code has it").click();
+    assert.match(await caption(view), /Q receives "alfa, 1" from P\s[^]*last: 7.5 ms → 11.25 ms[^]*\("alfa", 1\)/);
     assert.doesNotMatch(await view.locator(".run-view-states").innerText(), /patience|\b[AB]\b/);
     await view.getByText("Fields that never change: patience").click();
     await view.getByText("patience: 200 ms").waitFor();
@@ -195,7 +197,7 @@ async function takingOver(page) {
     await page.evaluate('labLoad(["program"]).then(() => { ProgramEngine.start = () => Promise.reject(new Error("It has ended.")); })');
     await press(view, "Take over");
     assert.match(await view.getByRole("alert").innerText(), /It has ended/);
-    await press(view, "Back to the judged run");
+    assert.ok(await view.locator(".lab-diagram").isVisible(), "the picture stays");
     await page.evaluate('void (ProgramEngine.start = () => labEngine("models"))');
     await press(view, "Take over");
     await view.locator("[data-program].lab-live").waitFor();

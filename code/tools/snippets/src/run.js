@@ -42,6 +42,7 @@
     /** The size limit: the Playground accepts 1 MiB in all. An edited snippet stays far below it. */
     const MOST = 1_000_000;
     const ADVICE = "`cargo book serve` runs snippets on your own machine.";
+    notebook.advice = ADVICE;
     const LOCAL_ONLY = "The Rust Playground cannot run the snippet above.";
     const SLOW = "The snippet above is large, so the Rust Playground may give up on it after an edit.";
     const RECORDED = "This output was recorded.";

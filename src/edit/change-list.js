@@ -1,0 +1,39 @@
+// Lists all lines that a reader has changed, each beside the original's.
+/* global make, VerdictReport */
+/* exported ChangeList */
+
+class ChangeList {
+    /** The numbers of hunks, and of the lines on each side of one, that are shown without a click. */
+    static #MOST = { hunks: 4, lines: 5 };
+
+    /** Creates a row that belongs to one of the two versions. @param {"original" | "yours"} side @param {Parameters<typeof make>[2][]} content */
+    static row(side, ...content) {
+        return make("div", { class: "report-side", "data-side": side }, make("b", {}, side), make("div", {}, ...content));
+    }
+
+    /** @param {SourceEdit} edit @param {SourceHunk[]} reached those that come first @param {(place: CodePlace) => void} goTo */
+    static of({ hunks, substantial }, reached, goTo) {
+        // A declaration or an added line is less often the mistake than a statement that has changed.
+        const weight = (/** @type {SourceHunk} */ { inside, removed }) => (inside && inside.name !== "new" ? 2 : 0) + Number(removed.length > 0);
+        const all = [...new Set([...reached, ...substantial.toSorted((a, b) => weight(b) - weight(a)), ...hunks])];
+        const listings = all.map((hunk) => ChangeList.#listing(hunk, goTo));
+        const further = listings.splice(Math.min(ChangeList.#MOST.hunks, substantial.length || hunks.length));
+        const title = further.length === 1 ? "Your other change" : `Your ${further.length} other changes`;
+        return make("div", { class: "report-changes" }, ...listings, further.length > 0 && VerdictReport.fold(title, make("div", {}, ...further)));
+    }
+
+    /** @param {SourceHunk} hunk @param {(place: CodePlace) => void} goTo */
+    static #listing({ place, inside, removed, added }, goTo) {
+        const indent = Math.min(...[...removed, ...added].map((line) => line.search(/\S/)));
+        const code = (/** @type {string[]} */ lines) => {
+            const rows = lines.map((line) => make("code", {}, line.slice(indent)));
+            const further = rows.length > ChangeList.#MOST.lines + 1 ? rows.splice(ChangeList.#MOST.lines) : [];
+            return [...rows, further.length > 0 && VerdictReport.fold(`${further.length} more lines`, make("div", {}, ...further))];
+        };
+        const change = removed.length === 0 ? "added" : added.length === 0 ? "deleted" : "changed";
+        return make("div", { class: "report-hunk" },
+            make("div", {}, `You have ${change} `, VerdictReport.link(place, goTo), inside && ", in ", inside && make("code", {}, inside.name), ":"),
+            removed.length > 0 && ChangeList.row("original", ...code(removed)),
+            added.length > 0 && ChangeList.row("yours", ...code(added)));
+    }
+}
