@@ -4,8 +4,8 @@
 /* exported RunComparison */
 
 class RunComparison {
-    /** The greatest numbers of effects, of fields and of faults in a sentence, and of the characters of a value and of a fault. */
-    static #MOST = { acts: 4, fields: 2, faults: 3, value: 90, fault: 90 };
+    /** The greatest numbers of effects, of fields and of faults in a sentence, and of the characters of a value, of one beside an effect, and of a fault. */
+    static #MOST = { acts: 4, fields: 2, faults: 3, value: 90, aside: 24, fault: 90 };
 
     element = make("div", { class: "report-difference" });
     /** The part whose place is below the picture. */
@@ -32,7 +32,7 @@ class RunComparison {
         const changes = ChangeList.of(edit, [first, origin, rival].flatMap((it) => it?.hunks ?? []), goTo);
         // On a phone, the changed lines would push the picture out of the window.
         const isNarrow = matchMedia("(max-width: 500px)").matches;
-        fill(this.element, ...parts, this.#faults(), !isNarrow && changes);
+        fill(this.element, ...parts, this.#faults(), this.#absent(), !isNarrow && changes);
         fill(this.ways, isNarrow && changes, make("p", { class: "report-ways" }, first && button("Go to the violation", () => this.#reveal(view, view.violation)), this.#switch));
     }
 
@@ -75,7 +75,7 @@ class RunComparison {
         const sides = isCut ? this.#untilCrash(difference) : this.#effects(difference);
         const isSilent = sides.every(({ length }) => length === 0);
         const fresh = fields.filter(({ name }) => !stale.includes(name));
-        const isShort = (/** @type {FieldDifference} */ { yours, theirs }) => [yours, theirs].every(({ items }) => items.join(", ").length <= RunComparison.#MOST.value);
+        const isShort = (/** @type {FieldDifference} */ { yours, theirs }) => [yours, theirs].every(({ items }) => items.join(", ").length <= RunComparison.#MOST.aside);
         const told = isSilent ? [...new Set([...fresh, ...fields])] : hasFields && !isCut && event.content === original.content ? fresh.filter(isShort) : [];
         for (const field of told.slice(0, RunComparison.#MOST.fields)) {
             for (const side of [0, 1]) sides[side].push(RunComparison.#field(field, side));
@@ -157,6 +157,13 @@ class RunComparison {
     static #cut(text, times = 1) {
         const most = times * RunComparison.#MOST.value;
         return text.length > most ? `${text.slice(0, most)}…` : text;
+    }
+
+    /** Shrinking takes nodes out of a run, and the picture shows that as a crash. */
+    #absent() {
+        const names = this.#view.events.filter(({ kind, at }) => kind === "Crash" && at === 0).map(({ node }) => this.#view.nameOf(node));
+        const isBack = this.#view.events.some(({ kind, node }) => kind === "Recover" && names.includes(this.#view.nameOf(node)));
+        return names.length > 0 && !isBack && VerdictReport.prose(`${labList(names)} ${names.length === 1 ? "takes" : "take"} no part in this run, which the picture shows as a crash at 0 ms.`);
     }
 
     /** Names the faults without any of which the run keeps the guarantee. A crash within the first difference has been told there. */

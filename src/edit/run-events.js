@@ -172,12 +172,14 @@ class RunEvents {
     /** @param {RunEvent} event */
     #sentence({ records }) {
         const { names, sentences } = this.#overview;
-        const { kind } = this.#records[records[0]];
+        const { kind, details } = this.#records[records[0]];
         if (["Cut", "Heal"].includes(kind) && records.length > 1) {
             const links = records.map((record) => this.#records[record]).map((it) => `${names[it.node]} → ${names[it.details.to]}`);
             return `the links ${labList(links)} are ${kind === "Cut" ? "cut" : "healed"}`;
         }
-        return sentences[records[0]] ?? kind;
+        // A run without this fault also lacks the uncertainty, which may be all that a violation needs of it.
+        const uncertainty = details.clock?.uncertainty ? `, with an uncertainty of ${details.clock.uncertainty / 1e6} ms` : "";
+        return (sentences[records[0]] ?? kind) + uncertainty;
     }
 
     /** Returns the first effects, and counts the others. @param {{ text: string }[]} all */

@@ -26,7 +26,7 @@ class RunPictures {
 
     /**
      * @param {LabEngine} viewer @param {RunOverview} overview
-     * @param {{ id: string, marked: number[], choose: (record: number) => void }} options
+     * @param {{ id: string, marked: number[], choose: (record: number) => void, recordsUntil: (time: number) => number }} options
      */
     constructor(viewer, overview, options) {
         const { names } = overview;
@@ -45,7 +45,8 @@ class RunPictures {
      * @param {RunEvent} event @param {boolean} everything whether the packets of all layers are drawn
      */
     show(event, everything) {
-        const board = this.#viewer.ask({ Board: { records: event.end } });
+        // The diagram shows all that happens at this time, and the board must agree with it.
+        const board = this.#viewer.ask({ Board: { records: Math.max(event.end, this.#options.recordsUntil(event.at)) } });
         this.#board.hidden = !board;
         refill(this.#board, board, () => [board && labSvg(board)]);
         this.#drawPage(event.records[0] ?? event.end - 1, everything);

@@ -62,7 +62,12 @@ class RunView {
         this.events = events.all;
         /** The index of the event that shows the violation, or else of the last one. */
         this.violation = events.violation();
-        this.#pictures = new RunPictures(viewer, overview, { id: this.#id, marked: run.marked, choose: (record) => this.#show(events.indexOf(record)) });
+        this.#pictures = new RunPictures(viewer, overview, {
+            id: this.#id,
+            marked: run.marked,
+            choose: (record) => this.#show(events.indexOf(record)),
+            recordsUntil: (time) => this.events.findLast(({ at }) => at <= time)?.end ?? 0,
+        });
         this.#slider.max = String(events.all.length - 1);
         RunView.#keepKeys(this.#root);
     }
