@@ -128,7 +128,8 @@ pub fn nothing_lost<V: Terms<Request = Edit, Indication = Shows>>(trace: &Trace<
         let lost =
             inserted.iter().find(|&&value| !deleted.contains(&value) && !text.contains(value));
         let back = gone.iter().find(|&&value| text.contains(value));
-        let wrong = lost.map(|value| format!("no node deleted {value:?}, but it is missing"));
+        let wrong =
+            lost.map(|value| format!("{value:?} is missing, but no node was asked to delete it"));
         let wrong = wrong
             .or_else(|| back.map(|value| format!("{value:?} was deleted, but is still present")));
         if let Some(wrong) = wrong {

@@ -48,12 +48,17 @@ where
 {
     let view = Broadcasts::of(trace);
     for (one, other) in pairs(&view) {
-        let mut both = view.delivered(one).zip(view.delivered(other));
-        if let Some((a, b)) = both.find(|(a, b)| (a.from, &a.msg) != (b.from, &b.msg)) {
+        let mut both = view.delivered(one).zip(view.delivered(other)).enumerate();
+        if let Some((alike, (a, b))) = both.find(|(_, (a, b))| (a.from, &a.msg) != (b.from, &b.msg))
+        {
+            let opening = match alike {
+                0 => "as its first message",
+                1 => "after delivering the same message",
+                _ => "after delivering the same messages",
+            };
             return Err(Violation {
                 explanation: format!(
-                    "after delivering the same messages, node {one} delivered {:?} from {} at {}, and node {other} {:?} from {} \
-                     at {}",
+                    "{opening}, node {one} delivered {:?} from {} at {}, and node {other} {:?} from {} at {}",
                     a.msg,
                     a.from,
                     ms(a.at),

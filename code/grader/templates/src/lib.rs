@@ -102,7 +102,7 @@ impl Runs {
     #[doc(hidden)]
     pub fn failure(self) -> &'static str {
         match self {
-            Runs::Idle | Runs::Calm => "fails without faults",
+            Runs::Idle | Runs::Calm => "fails in the simplest runs",
             Runs::Lossy => "fails if packets or clocks misbehave",
             Runs::Cut => "fails in runs with outages",
             Runs::Crashes => "fails in runs with crashes",
