@@ -16,6 +16,8 @@ use std::ops::Range;
 const OF_DAY: Range<i128> = EPOCH as i128 / 2..EPOCH as i128 * 2;
 /// A greater number that is not round is a hash, unless it is a time of day within this distance from the start of the run.
 const THREE_YEARS: i128 = 3 * 365 * 86_400 * 1_000_000_000;
+/// Names of fields that hold the result of a calculation with times, which need not be round.
+const CALCULATED: [&str; 4] = ["delay", "error", "skew", "uncertainty"];
 /// The keys that follow `z` in a workload.
 const FURTHER_KEYS: Range<char> = '\u{4E00}'..'\u{9FFF}';
 /// Times have this many decimals of a millisecond, unless two of them would then look the same.
@@ -157,8 +159,9 @@ impl Values {
         // The readings of a clock that drifts are not round, but no count in a run is as great as they are.
         let is_reading =
             number >= i128::from(MILLIS) && number < THREE_YEARS && !self.data.contains(&number);
-        let is_in_field = (self.durations.contains(key) || is_reading && self.has_drift)
-            && number.abs() < OF_DAY.start;
+        let is_uneven = is_reading && (self.has_drift || CALCULATED.contains(&key));
+        let is_in_field =
+            (self.durations.contains(key) || is_uneven) && number.abs() < OF_DAY.start;
         (is_in_field || self.is_duration(number)).then_some(number)
     }
 

@@ -31,6 +31,15 @@ fn a_field_with_one_duration_has_only_durations() {
 }
 
 #[test]
+fn a_calculated_duration_need_not_be_round() {
+    let state = "Sample { error: 55005611, seed: 55005611 }";
+    assert_eq!(
+        values("", &[state], &[]).written(state),
+        "Sample { error: 55.01 ms, seed: 55005611 }"
+    );
+}
+
+#[test]
 fn a_long_word_keeps_its_ends() {
     assert_eq!(
         abridged(&format!("sends \"m8{}!\", too", ".".repeat(300))),
