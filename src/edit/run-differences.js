@@ -11,7 +11,7 @@ class RunDifferences {
 
     /** The difference at which the report opens. @type {RunDifference | undefined} */
     first;
-    /** A later one that comes from other lines, and does not follow from the first. @type {RunDifference | undefined} */
+    /** One that comes from other lines, and may be the cause instead. @type {RunDifference | undefined} */
     rival;
     /** An earlier event that has left the node in another state, which is why it acts differently. @type {RunDifference | undefined} */
     origin;
@@ -35,7 +35,8 @@ class RunDifferences {
         const mattering = relevant.flatMap((pair) => this.#mattering(pair) ?? []);
         if (mattering.length > 0) this.#chooseAmong(mattering);
         else this.#guess(relevant);
-        this.origin = this.first && this.#originOf(this.first);
+        // If a rival has changed a field, that field explains nothing.
+        this.origin = this.first && !this.rival ? this.#originOf(this.first) : undefined;
     }
 
     /** @param {RunDifference[]} differences */
@@ -48,9 +49,21 @@ class RunDifferences {
         this.first = (isTiming(earliest) && rivalOf(earliest)) || earliest;
         this.rival = this.first === earliest ? rivalOf(earliest) : undefined;
         const hasUnreached = this.#edit.substantial.some((hunk) => !earliest.hunks.includes(hunk));
-        // The nodes may agree on another encoding, which no receiver has got to use yet.
-        const mayBeHarmless = isTiming(this.first) || this.first.acts.every((act) => this.#isAlwaysOther(act));
-        this.isUnclear = Boolean(this.rival) || (mayBeHarmless && hasUnreached);
+        const mayBeHarmless = hasUnreached && (isTiming(this.first) || this.#mayBeEncoding(this.first));
+        this.isUnclear = Boolean(this.rival) || mayBeHarmless;
+        if (mayBeHarmless && !this.rival && this.first === earliest) this.#addRival(differences.filter((later) => reachesMore(later, earliest)));
+    }
+
+    /** Returns whether the nodes may merely agree on other numbers: in every packet of a kind, or from the start. @param {RunDifference} difference */
+    #mayBeEncoding({ acts, hunks }) {
+        const isFromTheStart = hunks.every(({ inside }) => !inside || inside.name === "new");
+        return acts.every((act) => this.#isAlwaysOther(act) || (isFromTheStart && act.yours && act.theirs));
+    }
+
+    /** Shows one of these differences too. It comes first if one side lacks an effect, which no encoding explains. @param {RunDifference[]} later */
+    #addRival(later) {
+        const lacking = later.find(({ acts }) => acts.some(({ yours, theirs }) => !yours || !theirs));
+        [this.first, this.rival] = lacking ? [lacking, this.first] : [this.first, later[0]];
     }
 
     /** Takes any difference, because none has consequences within the recorded part. @param {EventPair[]} pairs */

@@ -85,6 +85,15 @@ async function renamedAndSlower(tools) {
     assert.match(slower, /unclear which difference|original\s+\w restores/);
 }
 
+async function otherNumbers(tools) {
+    const clock = await differenceOf(tools, "lamport_clock", [["lamport.rs", "t: 0,", "t: 100,"], ["lamport.rs", "self.t.max(t) + 1", "(self.t + 1).max(t)"]]);
+    assert.match(clock, /unclear which difference[^]*Another is at [\d.]+ ms: \w receives/);
+    const onlyIfNewer = ["abd.rs", "}\n        ctx.send(from, Packet::Ok(op));", "    ctx.send(from, Packet::Ok(op));\n        }"];
+    const register = await differenceOf(tools, "abd", [["abd.rs", "self.last_set += 1;", "self.last_set += 10;"], onlyIfNewer]);
+    assert.match(register, /One is at[^]*original\s+\w sends ok[^]*Another is at[^]*\(t10\)/);
+    assert.doesNotMatch(register, /has differed since/);
+}
+
 async function orderAndCrash(tools) {
     const early = ["two_phase.rs", "let yes = self.workspace.can_commit(tx);", "let yes = self.workspace.can_commit(tx);\n        ctx.send(from, Packet::Vote(tx, yes));"];
     const said = await differenceOf(tools, "two_phase_commit", [early]);
@@ -130,6 +139,7 @@ export const DIFFERENCES = {
     "README's edit is one click from the front page, and its report begins with the event in view": fromTheFrontPage,
     "a false sentence in a report is noticed": falseSentences,
     [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
+    [sweep("other numbers are not taken for the only cause")]: otherNumbers,
     [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,
     "Spanner without its margin fails in a run that the original survives": drift,
     "Paxos has the judge of the page, its own names and a first difference": paxos,
