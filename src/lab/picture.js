@@ -404,7 +404,17 @@ class LabPicture {
         note.style.top = `${above - box.top + this.box.scrollTop}px`;
         this.box.append(note);
         this.reveal(last);
+        if (this.box.closest(".lab-report")) this.centre(parts.filter((part) => part.matches(".lab-proof")), note);
         this.box.scrollTop += Math.max(0, note.getBoundingClientRect().bottom + 4 - this.box.getBoundingClientRect().bottom);
+    }
+
+    /** On a phone, a report is wider than its box. Scrolls sideways to these parts, and takes the note along. @param {Element[]} parts @param {HTMLElement} note */
+    centre(parts, note) {
+        const [frame, places] = [this.box.getBoundingClientRect(), parts.map((part) => part.getBoundingClientRect())];
+        if (places.length === 0) return;
+        const [left, right] = [Math.min(...places.map(({ left }) => left)), Math.max(...places.map(({ right }) => right))];
+        this.box.scrollLeft += (left + right - frame.left - frame.right) / 2;
+        note.style.translate = `${this.box.scrollLeft}px`;
     }
 
     /** Returns the last record that a part of the picture stands for. @param {Element} part */

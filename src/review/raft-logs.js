@@ -49,7 +49,10 @@
             fields.forEach(({ check }) => check());
         };
         // Elsewhere, mdBook turns the page with the arrow keys, and opens the search with S.
-        const form = make("form", { submit, keydown: (/** @type {Event} */ event) => event.stopPropagation() }, ...fields.map(({ element }) => element), make("button", {}, "Check"));
+        const keydown = (/** @type {Event} */ event) => event.stopPropagation();
+        const bar = make("p", { class: "stamps-bar" }, make("button", {}, "Check"));
+        const form = make("form", { class: "stamps-form", submit, keydown }, ...fields.map(({ element }) => element), bar);
+        document.head.append(make("link", { rel: "stylesheet", href: `${path_to_root}review/timestamps.css` }));
         place.append(make("details", {}, make("summary", {}, "Check your answers to (b), (c) and (d)"), form));
     }
 

@@ -117,6 +117,18 @@ export async function testPython(tools) {
         assert.ok((await drafts(page)).includes("# my own design"));
     }, "practice/4-atomic-commit");
 
+    await test(sweep("on a phone, the labels of a violation are in view"), async (page, lab) => {
+        await page.setViewportSize({ width: 390, height: 844 });
+        const answer = readFileSync(new URL("../../python/problems/prices/solution.py", import.meta.url), "utf8");
+        assert.match(await grade(page, answer.replace(" * (1 + self.rho) / (1 - self.rho)", ""), "Run"), /but the price is already/);
+        await lab.locator(".lab-culprit").waitFor();
+        const areInView = await lab.locator("text.lab-proof, .lab-culprit").evaluateAll((labels) => labels.map((label) => {
+            const [{ left, right }, frame] = [label, label.closest(".run-box")].map((part) => part.getBoundingClientRect());
+            return left >= frame.left && right <= frame.right;
+        }));
+        assert.deepEqual([...new Set(areInView)], [true]);
+    }, "practice/6-leases");
+
     await test(sweep("a design over a broadcast shows its new state, and not only the old one"), async (page, lab) => {
         await press(page, "Open the design of (b)");
         assert.match(await grade(page, "", "Run"), /both accepted and refused/);
