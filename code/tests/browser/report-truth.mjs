@@ -1,4 +1,5 @@
 // Compares the sentences of a report with the traces of its verdict. It shares no code with the report.
+// @ts-nocheck: this is a test, but record-verdicts.mjs imports it, so an exclusion in tsconfig.node.json would not count.
 import { edited } from "./judged-edits.mjs";
 
 /** The kind of record that a sentence claims, by its verb. A sentence with any other verb is about an indication. */
