@@ -32,10 +32,15 @@ export async function testAlgorithms({ open, test, barriers }) {
         assert.deepEqual(troubles, []);
     });
 
-    await test("pseudocode and Rust are both printed, from the page and from the print page", async () => {
+    await test("a lesson is printed in the chosen language, and the print page, which has no tabs, in both", async () => {
         const { page } = await open(LESSON);
-        await page.emulateMedia({ media: "print" });
-        assert.ok((await visible(page)).every((count) => count >= 3));
+        for (const [chosen, name] of ["Pseudocode", "Rust"].entries()) {
+            await page.emulateMedia({ media: "screen" });
+            await page.locator(".algorithm:visible").first().getByRole("button", { name }).click();
+            await page.emulateMedia({ media: "print" });
+            const counts = await visible(page);
+            assert.ok(counts[chosen] >= 3 && counts[1 - chosen] === 0, `${name}: ${counts}`);
+        }
         await page.addInitScript(() => (window.print = () => {}));
         await page.goto(new URL("../print.html", page.url()).href, { timeout: 300_000 });
         assert.ok((await visible(page)).every((count) => count >= 37));

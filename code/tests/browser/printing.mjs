@@ -32,13 +32,6 @@ export async function testPrinting({ open, test }) {
         assert.ok(millimetres.length > 5 && Math.max(...millimetres) < 270, String(millimetres));
     });
 
-    await test("an algorithm is printed only in the chosen language", async () => {
-        const { page } = await open("ch05-replication/5.2-quorums");
-        await page.emulateMedia({ media: "print" });
-        assert.ok(await page.locator(".algorithm code.pseudocode").first().isVisible());
-        assert.equal(await page.locator(".algorithm code.language-rust:visible").count(), 0);
-    });
-
     await test("a page is printed with its folds open, and is afterwards as the reader left it", async () => {
         const { page, troubles } = await open(LESSON);
         await page.locator("summary:not(.lab-live *)", { hasText: "Hint" }).first().click();
