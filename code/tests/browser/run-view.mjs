@@ -99,7 +99,8 @@ async function buffers(page) {
     assert.match(await board(discarded), /B has delivered alfa and buffers nothing/);
     const unknown = await show(page, { ...stuckRun(), scenario: "my-own" });
     assert.equal(await unknown.locator(".lab-board").count(), 0);
-    const raft = await show(page, storedRun("raft"));
+    assert.ok(await (await show(page, storedRun("raft"))).locator(".lab-board").isHidden(), "all logs are empty");
+    const raft = await show(page, storedRun("raft", (json) => json.replaceAll('{"List":[]}', JSON.stringify({ List: ['"m1"/1'] }))));
     assert.match(await board(raft), /The logs/);
     const ids = await page.locator(".run-view [id]").evaluateAll((all) => all.map(({ id }) => id));
     assert.equal(new Set(ids).size, ids.length);
@@ -240,6 +241,7 @@ function randomStates(viewer) {
     const columns = fieldsOf("Node { peers: PerNode([Peer { sent: 1, acked: 2 }, Peer { sent: 3, acked: 4 }]) }");
     assert.deepEqual(columns.map(({ items }) => items), [["A: 1", "B: 3"], ["A: 2", "B: 4"]]);
     assert.match(JSON.stringify(fieldsOf("Node { clock: ⟨1,2⟩ }")), /⟨1,2⟩/);
+    assert.deepEqual(viewer.ask({ Contrast: ["(7, ⟨1,2,3⟩)", "(7, ⟨1,2,4⟩)"] }), [["(7, ⟨1,2,3⟩)", "(7, ⟨1,2,4⟩)", ""]]);
     for (let round = 0; round < 300; round += 1) {
         const values = [value(3), value(3)];
         const state = `Node { one: ${values[0]}, two: ${values[1]} }`;

@@ -16,19 +16,40 @@ fn reworded(value: &Printed) -> String {
         "" => reworded(part),
         key => format!("{}: {}", without_structs(key), reworded(part)),
     };
-    let parts = || value.parts().iter().map(part).collect::<Vec<_>>().join(", ");
+    let parts = || joined(value.parts().iter().map(part));
     match (value.form(), value.name()) {
         // `Values` has a short form for it.
         (Form::Word | Form::Quoted | Form::Other, _) | (_, "OpId") => value.text().to_owned(),
         (Form::List, _) => format!("[{}]", parts()),
         (Form::Braces, "") => format!("{{{}}}", parts()),
         (Form::Braces, name) => format!("{} ({})", words(name), parts()),
-        (Form::Tuple, name) if value.inside(name).is_some_and(|inner| inner.name() == name) => {
-            parts()
-        }
+        (Form::Tuple, _) if only_wraps_its_namesake(value) => parts(),
         (Form::Tuple, "PerNode") => parts(),
         (Form::Tuple, name) => format!("{name}({})", parts()),
     }
+}
+
+/// Returns whether a variant holds only a struct of its own name, as `Vote(Vote { term: 1 })` does.
+fn only_wraps_its_namesake(value: &Printed) -> bool {
+    let name = value.name();
+    value.inside(name).is_some_and(|inner| inner.form() == Form::Braces && inner.name() == name)
+        && !name.is_empty()
+}
+
+/// Lists parts. The parser splits a vector timestamp such as `⟨1,2⟩` at its commas, which get no space.
+fn joined(parts: impl Iterator<Item = String>) -> String {
+    let mut text = String::new();
+    let mut separator = "";
+    for part in parts {
+        text.push_str(separator);
+        text.push_str(&part);
+        let is_in_vector = match (part.rfind('⟨'), part.rfind('⟩')) {
+            (None, None) => separator == ",",
+            (start, end) => start > end,
+        };
+        separator = if is_in_vector { "," } else { ", " };
+    }
+    text
 }
 
 /// Returns the smallest parts in which two values differ, each as the name of its field and the two texts.
@@ -52,6 +73,7 @@ fn add_differences(field: &str, one: &Printed, other: &Printed, all: &mut Vec<[S
     if one.parts().is_empty()
         || (one.name(), keys(one)) != (other.name(), keys(other))
         || one.name() == "OpId"
+        || one.parts().iter().any(|part| part.text().starts_with('⟨'))
     {
         return all.push([field.to_owned(), reworded(one), reworded(other)]);
     }
