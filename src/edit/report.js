@@ -6,6 +6,8 @@
 class VerdictReport {
     /** One mistake can cause dozens of errors, so further places are folded. */
     static #MOST_PLACES = 4;
+    /** The least height of the list of changes in pixels, which is enough for the first of them. */
+    static #LEAST_CHANGES = 100;
 
     /** @type {Record<Verdict["outcome"], string>} */
     static #STATUS = {
@@ -115,11 +117,24 @@ class VerdictReport {
             fill(canvas, view.element, unedited && unedited.element);
             if (comparison) view.offer(comparison.ways);
             view.start(comparison ? comparison.opening : view.violation);
-            if (hasChanges) view.bringIntoView(this.element);
+            if (hasChanges && view.bringIntoView(this.element)) this.#keepHeadline();
         } catch (error) {
             const why = error instanceof Error ? error.message : "its scripts cannot be loaded";
             canvas.replaceWith(VerdictReport.prose(`The verdict stands, but its run cannot be drawn: ${why.replace(/\.$/, "")}.`));
         }
+    }
+
+    /** If the page has scrolled past the headline to show the event, makes room for both: a long list of changes scrolls by itself. */
+    #keepHeadline() {
+        const changes = this.#verdict.querySelector(".report-changes");
+        if (!(changes instanceof HTMLElement)) return;
+        const { offsetHeight } = changes;
+        const menuBar = parseFloat(getComputedStyle(this.#verdict).scrollMarginTop);
+        const excess = Math.min(menuBar - this.#verdict.getBoundingClientRect().top, offsetHeight - VerdictReport.#LEAST_CHANGES);
+        if (excess <= 0) return;
+        changes.classList.add("report-scrolls");
+        changes.style.maxHeight = `${offsetHeight - excess}px`;
+        scrollBy({ top: -excess, behavior: "instant" });
     }
 
     /** Names the event that does not end, or one of a flood, as the picture does. @param {JudgedRun} run @param {RunView} view */

@@ -32,7 +32,7 @@ class RunComparison {
         const changes = ChangeList.of(edit, [first, origin, rival].flatMap((it) => it?.hunks ?? []), goTo);
         // On a phone, the changed lines would push the picture out of the window.
         const isNarrow = matchMedia("(max-width: 500px)").matches;
-        fill(this.element, ...parts, this.#faults(), this.#absent(), !isNarrow && changes);
+        fill(this.element, ...parts, this.#undrawn([origin, rival]), this.#faults(), this.#absent(), !isNarrow && changes);
         fill(this.ways, isNarrow && changes, make("p", { class: "report-ways" }, first && button("Go to the violation", () => this.#reveal(view, view.violation)), this.#switch));
     }
 
@@ -157,6 +157,13 @@ class RunComparison {
     static #cut(text, times = 1) {
         const most = times * RunComparison.#MOST.value;
         return text.length > most ? `${text.slice(0, most)}…` : text;
+    }
+
+    /** The picture has the events of lower layers only while it stands at one of them. @param {(RunDifference | undefined)[]} differences */
+    #undrawn(differences) {
+        const times = differences.flatMap((difference) => (difference?.event.isHidden ? difference.event.time : []));
+        return times.length > 0 && !this.#first?.event.isHidden
+            && VerdictReport.prose(`The picture leaves out the lower layers. To see what happens at ${labList(times)}, click the time above.`);
     }
 
     /** Shrinking takes nodes out of a run, and the picture shows that as a crash. */

@@ -95,10 +95,12 @@ class RunView {
         if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
     }
 
-    /** Moves the current event into the window, unless the reader has scrolled away from the report. @param {HTMLElement} report */
+    /** Moves the current event into the window, unless the reader has scrolled away. Returns whether it has. @param {HTMLElement} report */
     bringIntoView(report) {
         const { top } = report.getBoundingClientRect();
-        if (top > -1 && top < innerHeight / 2) this.#pictures.bringIntoView();
+        const isWatched = top > -1 && top < innerHeight / 2;
+        if (isWatched) this.#pictures.bringIntoView();
+        return isWatched;
     }
 
     /** Draws the run at an event. @param {number} index */

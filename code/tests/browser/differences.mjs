@@ -7,6 +7,7 @@ import { sweep } from "./sweeps.mjs";
 
 const README = ["fifo.rs", "while let", "if let"];
 const NEVER_RESTORES = ["heartbeat.rs", "ctx.indicate(Suspicion::Restore(from));", ""];
+const LAMPORT_ORDER = "broadcast/lamport_order.rs";
 
 /** Judges an edit, shows its report, and returns the text of its verdict, which must be true of the run. */
 async function differenceOf({ page, programs }, harness, edits) {
@@ -94,6 +95,29 @@ async function otherNumbers(tools) {
     assert.doesNotMatch(register, /has differed since/);
 }
 
+async function longEdit(tools) {
+    await tools.page.setViewportSize({ width: 1280, height: 800 });
+    await differenceOf(tools, "lamport_order", [
+        ["self.heard[from] = stamp;", "let heard = &mut self.heard;\nlet time = self.time;\nheard[from] = time;"],
+        ["ctx.broadcast(Stamped::Message(self.time, msg));", "let time = self.time;\nlet stamped = Stamped::Message(time, msg);\nctx.broadcast(stamped);"],
+        ["ready.sort_by_key(|(sender, _)| *sender);", "ready.sort_by(|left, right| {\nleft.0.cmp(&right.0)\n});"],
+        ["is_due.then(|| first.remove())", "if is_due {\nSome(first.remove())\n} else {\nNone\n}"],
+    ].map((edit) => [LAMPORT_ORDER, ...edit]));
+    const [menuBar, headline] = await Promise.all(["#mdbook-menu-bar", ".report-headline"].map((part) => tools.page.locator(part).boundingBox()));
+    assert.ok(headline.y >= menuBar.height, `the headline is at ${headline.y} pixels`);
+    await inView(tools.page.locator(".report-hunk code", { hasText: "heard[from] = time;" }));
+    await inView(tools.page.locator(".run-view:visible .lab-diagram .lab-chosen").first());
+}
+
+async function undrawnOrigin(tools) {
+    const edit = [LAMPORT_ORDER, "self.time.max(stamp) + 1;", "if from == ctx.me { stamp } else { self.time.max(stamp) + 1 };"];
+    const [, time] = /differed since ([\d.]+ ms): the timer[^]*leaves out the lower layers.* at \1/.exec(await differenceOf(tools, "lamport_order", [edit]));
+    const diagram = tools.page.locator(".run-view:visible .lab-diagram");
+    assert.doesNotMatch(await diagram.textContent(), /own 0/);
+    await tools.page.locator(".report-contrast").getByRole("button", { name: time, exact: true }).click();
+    assert.match(await diagram.textContent(), /own 0/);
+}
+
 async function orderAndCrash(tools) {
     const early = ["two_phase.rs", "let yes = self.workspace.can_commit(tx);", "let yes = self.workspace.can_commit(tx);\n        ctx.send(from, Packet::Vote(tx, yes));"];
     const said = await differenceOf(tools, "two_phase_commit", [early]);
@@ -111,7 +135,7 @@ async function paxos(tools) {
     const counts = [["heard: BTreeSet<NodeId>", "heard: Vec<NodeId>"], ["heard.insert(", "heard.push("], ["heard.insert(", "heard.push("]];
     const said = await differenceOf(tools, "ch06_paxos", counts.map((edit) => ["ch06_paxos.rs", ...edit]));
     assert.match(said, /: [PQ] receives[^]*heard.push/);
-    assert.deepEqual(await tools.page.locator(".run-view:visible .run-box .run-name").allTextContents(), ["P", "A", "B", "C", "Q"]);
+    assert.deepEqual(await tools.page.locator(".run-view:visible .lab-names .run-name").allTextContents(), ["P", "A", "B", "C", "Q"]);
     assert.deepEqual(tools.requests, ["/compile"]);
 }
 
@@ -140,6 +164,8 @@ export const DIFFERENCES = {
     "a false sentence in a report is noticed": falseSentences,
     [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
     [sweep("other numbers are not taken for the only cause")]: otherNumbers,
+    [sweep("a long list of changes leaves the headline and the event in view")]: longEdit,
+    [sweep("a report says so if the picture leaves out an event that it names")]: undrawnOrigin,
     [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,
     "Spanner without its margin fails in a run that the original survives": drift,
     "Paxos has the judge of the page, its own names and a first difference": paxos,
