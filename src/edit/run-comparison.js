@@ -166,11 +166,11 @@ class RunComparison {
             && VerdictReport.prose(`The picture leaves out the lower layers. To see what happens at ${labList(times)}, click the time above.`);
     }
 
-    /** Shrinking takes nodes out of a run, and the picture shows that as a crash. */
+    /** Shrinking takes nodes out of a run. Their crash at 0 ms is often above the part of the picture that is in view. */
     #absent() {
         const names = this.#view.events.filter(({ kind, at }) => kind === "Crash" && at === 0).map(({ node }) => this.#view.nameOf(node));
         const isBack = this.#view.events.some(({ kind, node }) => kind === "Recover" && names.includes(this.#view.nameOf(node)));
-        return names.length > 0 && !isBack && VerdictReport.prose(`${labList(names)} ${names.length === 1 ? "takes" : "take"} no part in this run, which the picture shows as a crash at 0 ms.`);
+        return names.length > 0 && !isBack && VerdictReport.prose(`${labList(names)} ${names.length === 1 ? "is" : "are"} down throughout this run.`);
     }
 
     /** Names the faults without any of which the run keeps the guarantee. A crash within the first difference has been told there. */

@@ -137,6 +137,14 @@ async function faultsInLongRun(page) {
 }
 
 /** @param {Page} page */
+async function markedPacket(page) {
+    const view = await show(page, { ...stuckRun(), marked: [6] });
+    const drawn = await view.locator(".lab-proof > path").evaluateAll((paths) => paths.map((path) => getComputedStyle(path))
+        .filter(({ stroke }) => stroke !== "rgba(0, 0, 0, 0)").map(({ strokeWidth }) => parseFloat(strokeWidth)));
+    assert.ok(drawn.length > 0 && Math.max(...drawn) < 4, String(drawn));
+}
+
+/** @param {Page} page */
 async function cuts(page) {
     const run = stuckRun();
     const { records } = run.trace;
@@ -241,6 +249,7 @@ function randomStates(viewer) {
     const columns = fieldsOf("Node { peers: PerNode([Peer { sent: 1, acked: 2 }, Peer { sent: 3, acked: 4 }]) }");
     assert.deepEqual(columns.map(({ items }) => items), [["A: 1", "B: 3"], ["A: 2", "B: 4"]]);
     assert.match(JSON.stringify(fieldsOf("Node { clock: ⟨1,2⟩ }")), /⟨1,2⟩/);
+    assert.deepEqual(fieldsOf("Node { all: [Numbered(1), Has('x', Pair { stamp: Stamp(1, 2) })] }")[0].items, ["numbered 1", "has ('x', pair (stamp: stamp (1, 2)))"]);
     assert.deepEqual(viewer.ask({ Contrast: ["(7, ⟨1,2,3⟩)", "(7, ⟨1,2,4⟩)"] }), [["(7, ⟨1,2,3⟩)", "(7, ⟨1,2,4⟩)", ""]]);
     for (let round = 0; round < 300; round += 1) {
         const values = [value(3), value(3)];
@@ -265,6 +274,7 @@ export async function testRunView({ browser, folder, test }) {
         "Back and Next show each event's effects, changes and output": stepping,
         "each view has its own board, and a discarded message is in no buffer": buffers,
         "a long run hides no crash and no loss": faultsInLongRun,
+        "a packet of the violation stays a thin arrow": markedPacket,
         "a cut is one row": cuts,
         "values have the lesson's names and durations, roles are true, and constants are folded": language,
         "a history that is not linearizable has its bars from the start": operations,

@@ -25,7 +25,9 @@ fn reworded(value: &Printed) -> String {
         (Form::Braces, name) => format!("{} ({})", words(name), parts()),
         (Form::Tuple, _) if only_wraps_its_namesake(value) => parts(),
         (Form::Tuple, "PerNode") => parts(),
-        (Form::Tuple, name) => format!("{name}({})", parts()),
+        (Form::Tuple, name @ ("" | "Some")) => format!("{name}({})", parts()),
+        (Form::Tuple, name) if value.parts().len() == 1 => format!("{} {}", words(name), parts()),
+        (Form::Tuple, name) => format!("{} ({})", words(name), parts()),
     }
 }
 
