@@ -132,6 +132,9 @@ export async function testPython(tools) {
     await test(sweep("a design over a broadcast shows its new state, and not only the old one"), async (page, lab) => {
         await press(page, "Open the design of (b)");
         assert.match(await grade(page, "", "Run"), /both accepted and refused/);
+        // The run opens at the refusal, which changes nothing.
+        await lab.locator(".lab-line-same", { hasText: "price: 10" }).waitFor();
+        await page.locator(".report-event", { hasText: "'Accepted'" }).getByRole("button").first().click();
         await lab.locator(".lab-line-new", { hasText: "price: 10" }).waitFor();
     }, "practice/2-state-machines");
 
