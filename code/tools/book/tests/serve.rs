@@ -96,9 +96,8 @@ impl Site {
         judge: Option<serve::Judge>,
     ) -> Self {
         let folder = Folder::new();
-        let port = serve::free_port().unwrap();
         let setup = Setup {
-            port,
+            port: 0,
             helper: tool::TOOL.clone(),
             scratch: folder.0.path().join("scratch"),
             compile_crates,
@@ -107,10 +106,15 @@ impl Site {
             judge,
             limits,
         };
-        let notebook = Arc::new(Notebook::new(setup).unwrap());
+        let listening = || {
+            let port = serve::free_port()?;
+            let notebook = Arc::new(Notebook::new(Setup { port, ..setup.clone() }).unwrap());
+            serve::start(&notebook).map(|_| (notebook, port))
+        };
+        // Another test may take the free port before this one listens on it.
+        let (notebook, port) = listening().or_else(|_| listening()).unwrap();
         notebook.show(folder.0.path().join("book"), true);
         notebook.prepare_library();
-        serve::start(&notebook).unwrap();
         Site { folder, notebook, port }
     }
 
