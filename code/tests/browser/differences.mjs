@@ -89,8 +89,8 @@ async function renamedAndSlower(tools) {
 async function otherNumbers(tools) {
     const clock = await differenceOf(tools, "lamport_clock", [["lamport.rs", "t: 0,", "t: 100,"], ["lamport.rs", "self.t.max(t) + 1", "(self.t + 1).max(t)"]]);
     assert.match(clock, /unclear which difference[^]*Another is at [\d.]+ ms: \w receives/);
-    const onlyIfNewer = ["abd.rs", "}\n        ctx.send(from, Packet::Ok(op));", "    ctx.send(from, Packet::Ok(op));\n        }"];
-    const register = await differenceOf(tools, "abd", [["abd.rs", "self.last_set += 1;", "self.last_set += 10;"], onlyIfNewer]);
+    const onlyIfNewer = ["quorum/abd.rs", "}\n        ctx.send(from, Packet::Ok(op));", "    ctx.send(from, Packet::Ok(op));\n        }"];
+    const register = await differenceOf(tools, "abd", [["quorum/abd.rs", "self.last_set += 1;", "self.last_set += 10;"], onlyIfNewer]);
     assert.match(register, /One is at[^]*original\s+\w sends ok[^]*Another is at[^]*\(t10\)/);
     assert.doesNotMatch(register, /has differed since/);
 }
