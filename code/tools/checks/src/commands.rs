@@ -3,6 +3,7 @@
 //! The tests compile all exercises and topics together, whereas a reader's command compiles only its own. So only this
 //! check notices that one of them does not compile alone, or makes the compiler warn.
 
+mod snapshot;
 mod typing;
 
 use std::collections::BTreeMap;
@@ -18,6 +19,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use serde::Deserialize;
 
 use crate::CheckResult;
+use snapshot::Snapshot;
 use typing::Terminal;
 
 /// The file that says how to type the commands that cannot be typed as they are printed.
@@ -35,6 +37,7 @@ struct Entry {
     status: i32,
     prints: String,
     until: Option<String>,
+    rewrites: Vec<String>,
     skipped: Option<String>,
 }
 
@@ -77,9 +80,12 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult> {
             println!("skipped `{}`: {why}", entry.printed.join("`, `"));
             continue;
         }
+        let rewritten = entry.rewrites.iter().map(|path| project.root().join(path));
+        let before = Snapshot::take(rewritten.collect())?;
         for command in entry.typed.as_ref().unwrap_or(&entry.printed) {
             results.push(terminal.type_in(command, entry).map_err(|it| Problem::new(page, it)));
         }
+        before.restore()?;
     }
     let problems: Vec<_> = results.iter().filter_map(|result| result.clone().err()).collect();
     Ok(CheckResult::Counted(results.len() - problems.len(), problems))
