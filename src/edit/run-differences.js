@@ -183,7 +183,7 @@ class RunDifferences {
     }
 
     /** Finds the event since which a field has differed that the node reads in a difference. @param {RunDifference} difference */
-    #originOf({ event, stale }) {
+    #originOf({ event, stale, hunks: reached }) {
         const earlier = this.#pairs.all.filter((pair) => pair.event.node === event.node && pair.event.records[0] < event.records[0]);
         const origins = stale.flatMap((name) => {
             const pair = earlier.findLast((it) => !it.stale.includes(name));
@@ -192,6 +192,8 @@ class RunDifferences {
         });
         const isNamed = (/** @type {RunDifference} */ { hunks, fields: [{ name }] }) =>
             hunks.some(({ removed, added }) => SourceEdit.words([...removed, ...added].join("\n")).has(name.replace(/.*\./, "")));
-        return origins.find(isNamed) ?? origins.find(({ hunks }) => hunks.length > 0) ?? origins[0];
+        // An event that runs no changed line only passes on another starting value, which would distract from a line that is reached.
+        const mayExplain = (/** @type {RunDifference} */ origin) => reached.length === 0 || origin.event.kind === "Recover";
+        return origins.find(isNamed) ?? origins.find(({ hunks }) => hunks.length > 0) ?? origins.find(mayExplain);
     }
 }

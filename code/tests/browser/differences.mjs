@@ -95,6 +95,15 @@ async function otherNumbers(tools) {
     assert.doesNotMatch(register, /has differed since/);
 }
 
+async function startingNumber(tools) {
+    const said = await differenceOf(tools, "multi_value_map", [
+        ["clock: 0,", "clock: 100,"],
+        ["!replaces.contains(earlier)", "replaces.last().is_none_or(|newest| earlier > newest)"],
+    ].map((edit) => ["crdt/multi_value_map.rs", ...edit]));
+    assert.match(said, /that matters is at[^]*is_none_or[^]*clock: 100/);
+    assert.doesNotMatch(said, /has differed since/);
+}
+
 async function longEdit(tools) {
     await tools.page.setViewportSize({ width: 1280, height: 800 });
     await differenceOf(tools, "lamport_order", [
@@ -164,6 +173,7 @@ export const DIFFERENCES = {
     "a false sentence in a report is noticed": falseSentences,
     [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
     [sweep("other numbers are not taken for the only cause")]: otherNumbers,
+    [sweep("a field that only has another starting number explains no difference")]: startingNumber,
     [sweep("a long list of changes leaves the headline and the event in view")]: longEdit,
     [sweep("a report says so if the picture leaves out an event that it names")]: undrawnOrigin,
     [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,
