@@ -13,7 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Considers only messages that an application asked to send, and only packets directly from the node that was asked.
 /// Other cases are uncertain.
 pub(super) fn find(trace: &Trace<Text>) -> BTreeSet<usize> {
-    let (wishes, delivered) = (wishes(trace), delivered(trace));
+    let wishes = wishes(trace);
+    let delivered = delivered(trace, &wishes);
     let mut missing: BTreeMap<(NodeId, NodeId), Vec<&SendRequest>> = BTreeMap::new();
     let mut found = BTreeSet::new();
     for (index, record) in trace.records.iter().enumerate() {
@@ -65,10 +66,22 @@ fn wishes(trace: &Trace<Text>) -> BTreeMap<NodeId, Vec<SendRequest<'_>>> {
 }
 
 /// Returns the node, the sender if it is known, and the message of each delivery.
-fn delivered(trace: &Trace<Text>) -> BTreeSet<(NodeId, Option<&str>, &str)> {
+///
+/// The sender is unknown if a delivery names one that was never asked to send the message. The picture shows such a
+/// delivery all the same, and must not deny it.
+fn delivered<'a>(
+    trace: &'a Trace<Text>,
+    wishes: &BTreeMap<NodeId, Vec<SendRequest>>,
+) -> BTreeSet<(NodeId, Option<&'a str>, &'a str)> {
+    let asked: BTreeSet<(String, &str)> = wishes
+        .iter()
+        .flat_map(|(node, wishes)| wishes.iter().map(|wish| (node.to_string(), wish.message)))
+        .collect();
     let deliveries = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { indication } => {
-            Some((record.node, sender(indication), message(indication)))
+            let message = message(indication);
+            let was_asked = |from: &&str| asked.contains(&(from.to_string(), message));
+            Some((record.node, sender(indication).filter(was_asked), message))
         }
         _ => None,
     });

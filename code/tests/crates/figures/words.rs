@@ -66,6 +66,22 @@ fn a_message_that_never_is_delivered_is_told_where_it_came_first() {
 }
 
 #[test]
+fn a_delivery_that_names_the_wrong_sender_is_not_denied() {
+    let is_denied = |trace: &Trace<Text>| {
+        transcript(trace, &whole()).iter().any(|sentence| sentence.text.contains("never"))
+    };
+    let mut pen = Pen::new(3);
+    pen.ask(0, A, B, "m1");
+    let packet = pen.send(0, A, B, r#""m1""#);
+    pen.receive(5, packet);
+    pen.deliver(5, B, C, "m1");
+    assert!(!is_denied(&pen.trace));
+    // Now the delivery can be that of another message with the same text.
+    pen.ask(6, C, B, "m1");
+    assert!(is_denied(&pen.trace));
+}
+
+#[test]
 fn what_is_said_never_to_be_delivered_was_sent_by_request_and_is_not_delivered_later() {
     let mut pen = Pen::new(3);
     pen.root(0, A, What::Request { ordinal: 0, request: r#"Broadcast { msg: "m1" }"#.into() });
