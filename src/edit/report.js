@@ -130,7 +130,7 @@ class VerdictReport {
         if (!(changes instanceof HTMLElement)) return;
         const { offsetHeight } = changes;
         const menuBar = parseFloat(getComputedStyle(this.#verdict).scrollMarginTop);
-        const excess = Math.min(menuBar - this.#verdict.getBoundingClientRect().top, offsetHeight - VerdictReport.#LEAST_CHANGES);
+        const excess = Math.min(menuBar - this.#verdict.getBoundingClientRect().top, offsetHeight - VerdictReport.#LEAST_CHANGES, scrollY);
         if (excess <= 0) return;
         changes.classList.add("report-scrolls");
         changes.style.maxHeight = `${offsetHeight - excess}px`;
