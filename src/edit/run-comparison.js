@@ -23,7 +23,8 @@ class RunComparison {
         const differences = new RunDifferences(view, original, edit, isStandstill);
         const { first, rival, origin, isUnclear } = differences;
         this.#first = first;
-        const opening = isUnclear ? "It is unclear which difference leads to the violation. One is at " : "The first difference that matters is at ";
+        const doubt = `It is unclear which difference leads to the violation. ${rival ? "One is" : "It may be the one"} at `;
+        const opening = isUnclear ? doubt : "The first difference that matters is at ";
         const parts = [
             first ? this.#difference(opening, first, !origin) : VerdictReport.prose(RunComparison.#whyNone(differences, edit)),
             origin && this.#difference("The node's state has differed since ", origin, true),
@@ -82,12 +83,18 @@ class RunComparison {
         }
         const row = (/** @type {"yours" | "original"} */ name, /** @type {(string | Node)[][]} */ sentences) =>
             sentences.length > 0 && ChangeList.row(name, ...sentences.flatMap((sentence) => [...sentence, ". "]));
-        const order = isCut ? RunComparison.#aboutOrder(difference) : difference.acts.some(({ isMoved }) => isMoved) && " The same happens in another order.";
+        const order = isCut ? RunComparison.#aboutOrder(difference) : RunComparison.#aboutMoved(difference);
         const says = make("p", { class: "report-prose" }, make("b", {}, opening), this.#time(event), `: ${event.says}.`, order);
         // "B does not" must follow what B does not do.
         const rows = [row("original", sides[1]), row("yours", sides[0])];
         const isOnlyYours = !isCut && !isSilent && difference.acts.every(({ theirs, yours }) => !theirs || yours?.kind === "Facts");
         return make("div", { class: "report-contrast" }, says, ...(isOnlyYours ? rows.reverse() : rows));
+    }
+
+    /** Says so if both sides have the same indications in another order. @param {RunDifference} difference */
+    static #aboutMoved({ acts }) {
+        const moved = acts.filter(({ isMoved }) => isMoved);
+        return moved.length > 0 && (moved.length === acts.length ? " The same happens in another order." : " Some effects come in another order.");
     }
 
     /** Says so if the two handlers ask for the same effects, of which the crash lets different ones happen. @param {RunDifference} difference */
@@ -135,7 +142,7 @@ class RunComparison {
         const groups = [...Map.groupBy(effects.filter(({ act }) => act.says), ({ act }) => (act.kind === "Send" ? act.content : act)).values()];
         const sentences = groups.slice(0, RunComparison.#MOST.acts).map(([{ act, parts = [] }, ...copies]) => {
             const receivers = new Set(copies.map((copy) => copy.act.to).filter((to) => to !== act.to));
-            const details = parts.flatMap(([field, value], index) => [index === 0 ? ", " : " and ", field ? `where ${field} is ` : "with ", make("mark", {}, RunComparison.#cut(value))]);
+            const details = parts.flatMap(([field, value], index) => [index === 0 ? ", " : " and ", ...(field ? ["where ", make("code", {}, field), " is "] : ["with "]), make("mark", {}, RunComparison.#cut(value))]);
             return [labList([RunComparison.#cut(act.says ?? "", 2), ...[...receivers].map((to) => this.#view.nameOf(to))]), ...details];
         });
         const more = groups.length - sentences.length;

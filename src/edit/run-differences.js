@@ -51,18 +51,31 @@ class RunDifferences {
         const hasUnreached = this.#edit.substantial.some((hunk) => !earliest.hunks.includes(hunk));
         const mayBeHarmless = hasUnreached && (isTiming(this.first) || this.#mayBeEncoding(this.first));
         this.isUnclear = Boolean(this.rival) || mayBeHarmless;
-        if (mayBeHarmless && !this.rival && this.first === earliest) this.#addRival(differences.filter((later) => reachesMore(later, earliest)));
+        if (!mayBeHarmless || this.rival || this.first !== earliest) return;
+        const elsewhere = differences.filter((later) => reachesMore(later, earliest));
+        // The earliest may reach the guilty line as well, and only show the harmless change.
+        this.#addRival(elsewhere.length > 0 || isTiming(earliest) ? elsewhere : differences.filter(RunDifferences.#isLacking));
     }
 
     /** Returns whether the nodes may merely agree on other numbers: in every packet of a kind, or from the start. @param {RunDifference} difference */
     #mayBeEncoding({ acts, hunks }) {
-        const isFromTheStart = hunks.every(({ inside }) => !inside || inside.name === "new");
-        return acts.every((act) => this.#isAlwaysOther(act) || (isFromTheStart && act.yours && act.theirs));
+        const isFromTheStart = hunks.every(RunDifferences.#isAboutStart);
+        return acts.every(({ yours, theirs, isMoved }) => yours && theirs && !isMoved) && (isFromTheStart || acts.some((act) => this.#isAlwaysOther(act)));
+    }
+
+    /** Returns whether changed lines are in a constructor or a declaration. @param {SourceHunk} hunk */
+    static #isAboutStart({ inside }) {
+        return !inside || inside.name === "new";
+    }
+
+    /** Returns whether one side lacks an effect of the other. @param {RunDifference} difference */
+    static #isLacking({ acts }) {
+        return acts.some(({ yours, theirs }) => !yours || !theirs);
     }
 
     /** Shows one of these differences too. It comes first if one side lacks an effect, which no encoding explains. @param {RunDifference[]} later */
     #addRival(later) {
-        const lacking = later.find(({ acts }) => acts.some(({ yours, theirs }) => !yours || !theirs));
+        const lacking = later.find(RunDifferences.#isLacking);
         [this.first, this.rival] = lacking ? [lacking, this.first] : [this.first, later[0]];
     }
 
@@ -192,8 +205,9 @@ class RunDifferences {
         });
         const isNamed = (/** @type {RunDifference} */ { hunks, fields: [{ name }] }) =>
             hunks.some(({ removed, added }) => SourceEdit.words([...removed, ...added].join("\n")).has(name.replace(/.*\./, "")));
-        // An event that runs no changed line only passes on another starting value, which would distract from a line that is reached.
-        const mayExplain = (/** @type {RunDifference} */ origin) => reached.length === 0 || origin.event.kind === "Recover";
+        // An event that runs no changed line may only pass on another starting value, which would distract from a line that is reached.
+        const mayDistract = reached.length > 0 && this.#edit.substantial.some((hunk) => RunDifferences.#isAboutStart(hunk) && !reached.includes(hunk));
+        const mayExplain = (/** @type {RunDifference} */ origin) => !mayDistract || origin.event.kind === "Recover";
         return origins.find(isNamed) ?? origins.find(({ hunks }) => hunks.length > 0) ?? origins.find(mayExplain);
     }
 }

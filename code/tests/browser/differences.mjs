@@ -102,6 +102,26 @@ async function startingNumber(tools) {
     ].map((edit) => ["crdt/multi_value_map.rs", ...edit]));
     assert.match(said, /that matters is at[^]*is_none_or[^]*clock: 100/);
     assert.doesNotMatch(said, /has differed since/);
+    const alone = await differenceOf(tools, "lamport_order", [[LAMPORT_ORDER, "self.heard[from] = stamp;", "self.heard[from] = self.time;"]]);
+    assert.match(alone, /has differed since[^]*heard becomes/);
+}
+
+async function otherSteps(tools) {
+    const clock = await differenceOf(tools, "durable_lamport", [
+        ["self.t += 1;", "self.t += 5;"],
+        ["self.t.max(t) + 1;\n        ctx.store(Reached(self.t));", "self.t.max(t) + 1;\n        ctx.store(Reached(t));"],
+    ].map((edit) => ["clock/durable_lamport.rs", ...edit]));
+    assert.match(clock, /unclear which difference[^]*Another is at[^]*yours\s+\w stores reached/);
+    const eager = await differenceOf(tools, "eager_broadcast", [
+        ["send_seq: 0", "send_seq: 1"],
+        ["self.seen.insert((named.sender,", "self.seen.insert((ctx.me,"],
+    ].map((edit) => ["broadcast/eager.rs", ...edit]));
+    assert.match(eager, /One is at[^]*original\s+B delivers a1[^]*Another is at/);
+    const order = await differenceOf(tools, "lamport_order", [
+        ["time: 0,", "time: 10,"],
+        ["|(sender, _)| *sender)", "|(sender, _)| *sender != ctx.me)"],
+    ].map((edit) => [LAMPORT_ORDER, ...edit]));
+    assert.match(order, /that matters is at.* Some effects come in another order/);
 }
 
 async function longEdit(tools) {
@@ -174,6 +194,7 @@ export const DIFFERENCES = {
     [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
     [sweep("other numbers are not taken for the only cause")]: otherNumbers,
     [sweep("a field that only has another starting number explains no difference")]: startingNumber,
+    [sweep("other numbers leave a missing effect, a wrong write and another order in view")]: otherSteps,
     [sweep("a long list of changes leaves the headline and the event in view")]: longEdit,
     [sweep("a report says so if the picture leaves out an event that it names")]: undrawnOrigin,
     [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,

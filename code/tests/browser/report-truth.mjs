@@ -56,7 +56,7 @@ function isAmong(run, records, sentence) {
 }
 
 function* falseContrast({ run, original }, { says, ...sides }) {
-    const [, time, event] = /([\d.]+) ms: (.*?)\.(?: Your handler.*| The same happens.*)?$/.exec(says);
+    const [, time, event] = /([\d.]+) ms: (.*?)\.(?: Your handler.*| The same happens.*| Some effects come.*)?$/.exec(says);
     if (!isAmong(run, recordsAt(run, time), event)) yield `no such event: ${says}`;
     const node = subjectOf(run, event);
     for (const [side, of] of [["yours", run], ["original", original]]) {
