@@ -2,6 +2,7 @@
 
 pub use support::golden::*;
 
+use distsys::draw::annotations::Annotations;
 use distsys::draw::{Style, figure};
 use distsys::layer::MILLIS;
 use distsys::sim::{Text, Trace, What};
@@ -35,6 +36,23 @@ pub fn check_run(name: &str, caption: &str, trace: &Trace<Text>, style: &Style) 
     assert_eq!(marked.len(), labels.len(), "{name} lacks one of {labels:?}");
     let style = Style { marked: &marked | &style.marked, ..style.clone() };
     check(&format!("{name}.html"), &figure(name, caption, trace, &style));
+}
+
+/// Like [`check_run`], for a figure with annotations. All of them must be drawn.
+#[track_caller]
+pub fn check_figure(
+    name: &str,
+    caption: &str,
+    trace: &Trace<Text>,
+    style: &Style,
+    annotations: &Annotations,
+) {
+    if support::effort::edited() {
+        return;
+    }
+    check(&format!("{name}.txt"), &trace.to_string());
+    check(&format!("{name}.html"), &annotations.figure(name, caption, trace, style));
+    assert_eq!(annotations.missing(trace, style), [""; 0], "in {name}");
 }
 
 /// Returns the records of a period in milliseconds, for [`Style::only`]. Earlier faults that have not ended by then are

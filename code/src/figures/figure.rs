@@ -1,5 +1,7 @@
 //! Figures for the notebook: a picture that fits the page, a caption, and a folded transcript.
 
+use super::annotations::Annotations;
+use super::annotations::shapes::annotate;
 use super::drawing::{COLOURS, CSS, escape, identifier};
 use super::layout::fit::{PHONE, fitted};
 use super::layout::measure::Point;
@@ -23,21 +25,43 @@ const LABEL: usize = 48;
 ///
 /// The HTML contains no blank lines, because Markdown would end it there.
 pub fn figure(id: &str, caption: &str, trace: &Trace<Text>, style: &Style) -> String {
-    let id = identifier(id);
-    let title = if style.title.is_empty() { caption } else { &style.title };
-    let style = Style { title: title.to_string(), ..style.clone() };
-    let (title, caption) = (escape(title), escape(caption));
-    let mut html = format!("<figure class=\"run\" id=\"{id}\">\n");
-    html += &format!(
-        "<div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">\n"
-    );
-    html += &picture(&id, trace, &style, Medium::Page);
-    html += &format!("</div>\n<figcaption>{caption}</figcaption>\n");
-    html += "<details>\n<summary>The same run in words</summary>\n<ol>\n";
-    for sentence in transcript(trace, &style) {
-        html += &format!("<li data-index=\"{}\">{}</li>\n", sentence.index, escape(&sentence.text));
+    Annotations::default().figure(id, caption, trace, style)
+}
+
+impl Annotations {
+    /// Returns the HTML of a [`figure`] with these annotations.
+    pub fn figure(&self, id: &str, caption: &str, trace: &Trace<Text>, style: &Style) -> String {
+        let id = identifier(id);
+        let title = if style.title.is_empty() { caption } else { &style.title };
+        let style = Style { title: title.to_string(), ..style.clone() };
+        let (title, caption) = (escape(title), escape(caption));
+        let mut html = format!("<figure class=\"run\" id=\"{id}\">\n");
+        html += &format!(
+            "<div class=\"run-box\" tabindex=\"0\" role=\"region\" aria-label=\"Picture: {title}\">\n"
+        );
+        html += &picture(&id, trace, &style, self, Medium::Page);
+        html += &format!("</div>\n<figcaption>{caption}</figcaption>\n");
+        html += "<details>\n<summary>The same run in words</summary>\n<ol>\n";
+        for sentence in transcript(trace, &style) {
+            html +=
+                &format!("<li data-index=\"{}\">{}</li>\n", sentence.index, escape(&sentence.text));
+        }
+        html + "</ol>\n</details>\n</figure>\n"
     }
-    html + "</ol>\n</details>\n</figure>\n"
+
+    /// Describes the annotations that the picture lacks, because they found no event or no room.
+    ///
+    /// That is no panic, because a reader who edits an algorithm changes its runs. The course's tests require that there are none.
+    pub fn missing(&self, trace: &Trace<Text>, style: &Style) -> Vec<String> {
+        let layout = laid_out(&Story::drawn(trace, style).annotated(self), style);
+        let words = |text: &str| text.split_whitespace().collect::<String>();
+        let drawn: Vec<String> = layout.labels.iter().map(|label| words(&label.text)).collect();
+        let periods = self.periods.iter().map(|period| &period.text);
+        let texts = self.labels.values().chain(self.asides.values()).chain(periods);
+        let undrawn = texts.filter(|text| !text.is_empty() && !drawn.contains(&words(text)));
+        let undrawn = undrawn.map(|text| format!("{text:?} is not drawn"));
+        self.misplaced.iter().cloned().chain(undrawn).collect()
+    }
 }
 
 /// Returns the style with the last indication of each of these labels marked as a violation. A repeated label marks
@@ -56,19 +80,32 @@ pub fn marking(trace: &Trace<Text>, style: &Style, labels: &[&str]) -> Style {
 
 /// Returns the picture of a [`figure`] as an SVG file.
 pub fn file(trace: &Trace<Text>, style: &Style) -> String {
-    picture("run", trace, style, Medium::File)
+    picture("run", trace, style, &Annotations::default(), Medium::File)
 }
 
-/// Draws a run as narrow as a page needs it. Marked records get a ring and a red label.
-fn picture(id: &str, trace: &Trace<Text>, style: &Style, medium: Medium) -> String {
-    let story = Story::drawn(trace, style);
+/// Lays out a run as narrow as a page needs it.
+fn laid_out(story: &Story, style: &Style) -> Layout {
     // Labels can be broken into lines, so they are cut short only if the picture would get too wide.
     let longer = Style { width: style.width.max(LABEL), ..style.clone() };
-    let layout = Some(fitted(&story, &longer)).filter(|layout| layout.width <= PHONE);
-    let mut layout = layout.unwrap_or_else(|| fitted(&story, style));
+    let layout = Some(fitted(story, &longer)).filter(|layout| layout.width <= PHONE);
+    layout.unwrap_or_else(|| fitted(story, style))
+}
+
+/// Draws the picture of a figure. Marked records get a ring and a red label.
+fn picture(
+    id: &str,
+    trace: &Trace<Text>,
+    style: &Style,
+    annotations: &Annotations,
+    medium: Medium,
+) -> String {
+    let story = Story::drawn(trace, style).annotated(annotations);
+    let mut layout = laid_out(&story, style);
     super::layout::crosses::clear_crosses(&mut layout, &story);
+    let backdrop = annotate(&mut layout, &story);
     explain_bars(&mut layout);
-    let is_marked = |index: Option<usize>| index.is_some_and(|it| style.marked.contains(&it));
+    let marked = &style.marked | &annotations.wrong;
+    let is_marked = |index: Option<usize>| index.is_some_and(|it| marked.contains(&it));
     for label in layout.labels.iter_mut().filter(|label| is_marked(label.index)) {
         label.look = Look::Fault;
     }
@@ -78,7 +115,7 @@ fn picture(id: &str, trace: &Trace<Text>, style: &Style, medium: Medium) -> Stri
         format!("<circle class=\"run-violation\" cx=\"{x}\" cy=\"{y}\" r=\"12\"/>\n")
     };
     let rings: String = events.filter(|(index, _)| is_marked(*index)).map(ring).collect();
-    draw(id, &Narrator::of(&story, style), &layout, medium).replacen(
+    draw(id, &Narrator::of(&story, style), &layout, &backdrop, medium).replacen(
         "</svg>",
         &(rings + "</svg>"),
         1,

@@ -30,6 +30,9 @@
 
 #![cfg_attr(no_sources, doc(html_no_source))]
 
+#[cfg(feature = "runs")]
+#[doc(hidden)]
+pub mod annotations;
 #[cfg(feature = "pages")]
 pub mod board;
 #[cfg(feature = "runs")]

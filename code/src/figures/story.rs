@@ -1,5 +1,6 @@
 //! Information derived from a trace: where each packet arrived, and which messages were buffered.
 
+use super::annotations::Annotations;
 use super::held::{self, Held};
 use super::layers::{self, Nested};
 use super::repeats::{self, Fold};
@@ -27,6 +28,8 @@ pub struct Story<'a> {
     pub folds: BTreeMap<usize, Fold>,
     /// Changes of the nodes' standing, by record.
     pub turns: BTreeMap<usize, Turn>,
+    /// What a figure adds to the picture.
+    pub(crate) annotations: Annotations,
     /// Finds the visible part of packets, if lower layers are hidden.
     nested: Option<Nested<'a>>,
     /// Deliveries of buffered messages, by the records of their receipts.
@@ -74,6 +77,15 @@ impl<'a> Story<'a> {
         story
     }
 
+    /// Returns the story as a figure with these annotations tells it.
+    #[cfg(feature = "pages")]
+    pub(crate) fn annotated(mut self, annotations: &Annotations) -> Self {
+        self.hidden.retain(|&index| !annotations.needs(index));
+        self.hide(&annotations.omitted.iter().copied().collect::<Vec<_>>());
+        self.folds.retain(|index, _| !annotations.omitted.contains(index));
+        Story { annotations: annotations.clone(), ..self }
+    }
+
     /// Reads a trace and removes the layers that the style does not show, but keeps repeated packets.
     pub fn unfolded(trace: &'a Trace<Text>, style: &Style) -> Self {
         let mut story = Story::of(trace);
@@ -116,6 +128,7 @@ impl<'a> Story<'a> {
             hidden,
             folds,
             turns,
+            annotations: Annotations::default(),
             nested: None,
             until,
             of_record,

@@ -16,6 +16,7 @@
 
 #![cfg_attr(no_sources, doc(html_no_source))]
 
+mod annotations;
 pub mod broadcasts;
 pub mod by_hand;
 pub mod causality;
@@ -42,6 +43,7 @@ pub mod with_options;
 use algorithms::raft::course::Raft;
 use contract::layer::Request;
 use contract::node::{MILLIS, NodeId};
+use figures::annotations::Annotations;
 use figures::figure::{alone, framed};
 use figures::{Style, figure, svg};
 use simulator::{Fate, Node, PacketId, Script, Text, Trace, TraceOf, WorldOf};
@@ -100,9 +102,18 @@ impl CourseRun {
         picture.map_or_else(|| svg(&trace, &style), |picture| alone(&picture))
     }
 
+    /// Returns what the figure adds to the picture of the run, if anything.
+    #[doc(hidden)]
+    pub fn annotations(&self) -> Option<Annotations> {
+        annotations::of(self.id, &(self.play)().trace)
+    }
+
     /// Returns the picture with its caption, as HTML for a page.
     pub fn figure(&self) -> String {
         let Played { trace, style, picture } = (self.play)();
+        if let Some(annotations) = annotations::of(self.id, &trace) {
+            return annotations.figure(self.id, self.caption, &trace, &style);
+        }
         let violation = VIOLATIONS.iter().find(|it| it.0 == self.id).map_or(&[][..], |it| it.1);
         let style = figures::figure::marking(&trace, &style, violation);
         picture.map_or_else(

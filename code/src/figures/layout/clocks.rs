@@ -45,18 +45,20 @@ impl Placer<'_> {
         spans
     }
 
-    /// Returns the height of a point in time, interpolated between the two nearest moments or extrapolated from them.
     fn height_of(&self, moments: &[Moment], time: Time) -> i32 {
-        let mut points: Vec<(Time, i32)> =
-            moments.iter().map(|moment| moment.at).zip(self.rows.starts.iter().copied()).collect();
-        points.dedup_by_key(|(at, _)| *at);
-        let after = points.partition_point(|(at, _)| *at <= time).clamp(1, points.len().max(2) - 1);
-        let (Some(&(from, top)), Some(&(to, end))) = (points.get(after - 1), points.get(after))
-        else {
-            return points.first().map_or(TOP, |(_, y)| *y);
-        };
-        let part = (i128::from(time) - i128::from(from)) * i128::from(end - top);
-        let y = i128::from(top) + part / i128::from(to - from).max(1);
-        y.clamp(i128::from(TOP) / 2, i128::from(i32::MAX)) as i32
+        let times = moments.iter().map(|moment| moment.at);
+        interpolated(times.zip(self.rows.starts.iter().copied()).collect(), time)
     }
+}
+
+/// Returns the height of a point in time, interpolated between the two nearest of these or extrapolated from them.
+pub(crate) fn interpolated(mut points: Vec<(Time, i32)>, time: Time) -> i32 {
+    points.dedup_by_key(|(at, _)| *at);
+    let after = points.partition_point(|(at, _)| *at <= time).clamp(1, points.len().max(2) - 1);
+    let (Some(&(from, top)), Some(&(to, end))) = (points.get(after - 1), points.get(after)) else {
+        return points.first().map_or(TOP, |(_, y)| *y);
+    };
+    let part = (i128::from(time) - i128::from(from)) * i128::from(end - top);
+    let y = i128::from(top) + part / i128::from(to - from).max(1);
+    y.clamp(i128::from(TOP) / 2, i128::from(i32::MAX)) as i32
 }

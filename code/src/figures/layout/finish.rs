@@ -61,9 +61,7 @@ impl Placer<'_> {
         for moment in moments.iter().filter(|moment| !moment.of_links) {
             let Some(x) = self.frame.column(moment.node) else { continue };
             for &index in &moment.records {
-                let Some(kind) = mark(&self.frame.story.trace.records[index].what) else {
-                    continue;
-                };
+                let Some(kind) = mark(self.frame.story, index) else { continue };
                 let side = centres.get(&index).map_or(0, |centre| (centre - x).signum());
                 marks.push(Mark { index, at: Point::at(x, self.rows.y[&index]), side, kind });
             }

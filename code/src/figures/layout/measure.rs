@@ -106,6 +106,13 @@ impl Room {
         self.bounds
     }
 
+    /// Returns the rectangle moved down.
+    #[cfg(feature = "pages")]
+    pub(crate) fn lowered(&self, by: i32) -> Self {
+        let corners = self.corners.map(|corner| Point::at(corner.x, corner.y + by));
+        Room { corners, bounds: bounds(&corners) }
+    }
+
     /// Returns whether the interiors of two rectangles overlap.
     pub fn overlaps(&self, other: &Room) -> bool {
         !far_apart(self.bounds, other.bounds) && convex_overlap(&self.corners, &other.corners)

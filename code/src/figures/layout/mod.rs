@@ -3,7 +3,7 @@
 #[cfg(feature = "runs")]
 mod arrows;
 #[cfg(feature = "runs")]
-mod clocks;
+pub(crate) mod clocks;
 #[cfg(feature = "pages")]
 pub(crate) mod crosses;
 pub(crate) mod cuts;

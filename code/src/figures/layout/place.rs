@@ -3,7 +3,7 @@
 use super::arrows::arrow;
 use super::cuts::separate;
 use super::finish::cuts;
-use super::measure::{Point, text_width};
+use super::measure::{Point, overhang, text_width};
 use super::occupancy::Occupancy;
 use super::rows::{Moment, Rows};
 use super::shapes::Frame;
@@ -37,10 +37,13 @@ impl<'a> Placer<'a> {
     ) -> Self {
         let mut placer = Placer::new(frame, rows, moments);
         placer.names();
-        placer.times();
+        if !frame.story.annotations.timeless {
+            placer.times();
+        }
         placer.link_labels(moments);
         placer.fold_labels();
         placer.side_labels(moments);
+        placer.period_labels();
         placer.arrow_labels(failures);
         placer
     }
@@ -138,9 +141,41 @@ impl<'a> Placer<'a> {
             for &index in &moment.records {
                 let Some((text, look)) = self.frame.side_text(index) else { continue };
                 let at = |side: i32| Point::at(x + side * SIDE, self.rows.y[&index]);
-                let places = sides.iter().map(|&side| Place::beside(at(side), text, side));
+                let mut places: Vec<Place> =
+                    sides.iter().map(|&side| Place::beside(at(side), text, side)).collect();
+                // Another label may cover its own arrow, but the name of an instant would hide it.
+                if let Some(own) = self.occupancy.arrows.iter().find(|arrow| arrow.index == index) {
+                    places.sort_by_key(|place| (place.centre.x > x) == (own.to.x > x));
+                }
                 self.put(index, text, *look, places);
                 self.crossed.extend(self.occupancy.is_passed(at(0)).then_some(index));
+            }
+        }
+    }
+
+    /// Places the texts of waits and operations beside their bars, as near to the middle as they fit.
+    fn period_labels(&mut self) {
+        let story = self.frame.story;
+        for period in story.annotations.periods.iter().filter(|period| !period.text.is_empty()) {
+            let node = story.trace.records[period.from].node;
+            let ends = self.rows.y.get(&period.from).zip(self.rows.y.get(&period.to));
+            let Some((x, (top, bottom))) = self.frame.column(node).zip(ends) else { continue };
+            let usual = self.frame.side(node);
+            let sides = if self.frame.is_inner(node) { vec![usual, -usual] } else { vec![usual] };
+            let text = &period.text;
+            let mut places = Vec::new();
+            for percent in [50, 40, 60, 30, 70] {
+                let y = top + (bottom - top) * percent / 100 - overhang(text) / 2;
+                let beside = |&side: &i32| Place::beside(Point::at(x + side * SIDE, y), text, side);
+                places.extend(sides.iter().map(beside));
+            }
+            match self.occupancy.best(usize::MAX, places) {
+                Some((crossings, place)) => {
+                    self.crossed.extend((crossings > 1).then_some(period.to));
+                    let (text, look) = (text.clone(), Look::Request);
+                    self.occupancy.add(Label { index: None, text, look, place });
+                }
+                None => self.homeless.push(period.to),
             }
         }
     }

@@ -27,6 +27,9 @@ const USUAL_FALL: i32 = 50;
 const IDLE: i32 = 110;
 const IDLE_CUT: i32 = 56;
 
+/// Additional space above and below the box of a stored record.
+const BOX: i32 = 7;
+
 /// An event at a node with its effects at the same time.
 #[derive(Clone, Debug)]
 pub(super) struct Moment {
@@ -87,6 +90,9 @@ pub(crate) fn is_drawn(story: &Story, style: &Style, index: usize) -> bool {
     if story.hidden.contains(&index) {
         return false;
     }
+    if story.annotations.needs(index) {
+        return true;
+    }
     match &story.trace.records[index].what {
         What::Start
         | What::SetTimer { .. }
@@ -132,10 +138,11 @@ pub(super) fn rows(
     let mut free: BTreeMap<NodeId, i32> = BTreeMap::new();
     let (mut base, mut lowest, mut last) = (TOP, TOP, None);
     for (moment, extra) in moments.iter().zip(extra) {
-        if let Some(last) = last.filter(|&last| last < moment.at) {
+        let called_at = local_call(story, &rows, moment.records[0]);
+        if let Some(last) = last.filter(|&last| last < moment.at && called_at.is_none()) {
             let fold = moment.records.iter().find(|record| story.folds.contains_key(record));
             let (step, cut) = scale.step_over(moment.at - last, fold.is_some());
-            if cut {
+            if cut && (fold.is_some() || !story.annotations.timeless) {
                 rows.breaks.push((lowest + step / 2, moment.at - last));
             }
             rows.folds.extend(fold.map(|&record| (lowest + step / 2, record)));
@@ -149,7 +156,7 @@ pub(super) fn rows(
         if let Some(sent) = sender_height(story, &rows, moment.records[0]) {
             y = y.max(sent);
         }
-        y += extra;
+        y = called_at.unwrap_or(y + extra);
         if moment.of_links {
             base = y + EFFECT;
         }
@@ -193,6 +200,12 @@ pub(super) fn left_out(story: &Story, moments: &[Moment]) -> Vec<Time> {
     moments.windows(2).filter_map(cut).collect()
 }
 
+/// Returns the height of the call that this record receives, if it comes from another part of the same node.
+fn local_call(story: &Story, rows: &Rows, record: usize) -> Option<i32> {
+    let flight = story.flight(record).filter(|flight| flight.end == End::Received(record))?;
+    rows.y.get(&flight.sent).copied().filter(|_| story.annotations.is_local(flight.id))
+}
+
 /// Returns the smallest `y` at which a receipt may be drawn, given the height at which its packet was sent.
 fn sender_height(story: &Story, rows: &Rows, record: usize) -> Option<i32> {
     let flight = story.flight(record).filter(|flight| flight.end != End::Open)?;
@@ -218,10 +231,16 @@ fn place_records(
                 y += EFFECT;
             }
             y = y.max(sends.get(&id.to).map_or(y, |last| last + LINE));
+            // A send has a label beside the lifeline only if it is a named instant.
+            if let Some(more) = overhang(index) {
+                y = y.max(free);
+                free = y + LINE + more;
+            }
             sends.insert(id.to, y);
         } else if let Some(more) = overhang(index) {
-            y = free.max(if i == 1 { y + effect } else { y });
-            free = y + LINE + more;
+            let around = if story.annotations.boxed.contains(&index) { BOX } else { 0 };
+            y = free.max(if i == 1 { y + effect } else { y }) + if i > 0 { around } else { 0 };
+            free = y + LINE + more + around;
         }
         heights.insert(index, y);
     }

@@ -26,6 +26,16 @@ impl Layout {
         settle(&mut RunDraft { frame, moments, extra: vec![0; moments.len()], widest })
     }
 
+    /// Returns the place of an event, if it has a mark or is an end of an arrow.
+    #[cfg(feature = "pages")]
+    pub(crate) fn point_of(&self, index: usize) -> Option<super::Point> {
+        let marks = self.marks.iter().map(|mark| (Some(mark.index), mark.at));
+        let starts = self.arrows.iter().map(|arrow| (Some(arrow.index), arrow.from));
+        let ends = self.arrows.iter().map(|arrow| (arrow.end, arrow.to));
+        let mut events = marks.chain(starts).chain(ends);
+        events.find(|(event, _)| *event == Some(index)).map(|(_, point)| point)
+    }
+
     /// Returns the heights of all events with their times, from top to bottom.
     pub fn heights(&self, trace: &Trace<Text>) -> Vec<(i32, Time)> {
         let ends = self.arrows.iter().filter_map(|arrow| Some((arrow.end?, arrow.to.y)));

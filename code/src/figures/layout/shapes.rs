@@ -44,14 +44,22 @@ impl<'a> Frame<'a> {
         let widths = written.iter().map(|time| text_width(time));
         let breaks = left_out(story, moments).into_iter();
         let breaks = breaks.map(|span| text_width(&break_text(times, span)));
-        let gutter = widths.chain(breaks).max().unwrap_or(0).max(text_width("ms")) + 6;
+        let axis = widths.chain(breaks).max().unwrap_or(0).max(text_width("ms")) + 6;
+        let annotations = &story.annotations;
+        let gutter = if annotations.timeless { 0 } else { axis };
+        let is_faded = |flight: &Flight| annotations.faded.contains(&flight.sent);
         let arrow_text = |flight: &Flight| {
+            if let Some(text) = annotations.labels.get(&flight.began) {
+                return (!text.is_empty()).then(|| (flight.began, text.clone()));
+            }
             // A duplicate starts at the same point as the original packet, so `copy` is enough.
             let label = || abridged(&(style.label)(flight.packet), style.width);
-            (flight.began, if flight.id.copy > 0 { "copy".into() } else { label() })
+            let text = if flight.id.copy > 0 { "copy".into() } else { label() };
+            (!is_faded(flight)).then_some((flight.began, text))
         };
-        let arrow_texts = story.flights.iter().map(arrow_text).collect();
-        let quiet = story.flights.iter().filter(|flight| (style.quiet)(flight.packet));
+        let arrow_texts = story.flights.iter().filter_map(arrow_text).collect();
+        let quiet =
+            story.flights.iter().filter(|flight| is_faded(flight) || (style.quiet)(flight.packet));
         let quiet = quiet.map(|flight| flight.began).collect();
         let (columns, gaps, width) = (Vec::new(), Vec::new(), 0);
         let mut frame = Frame {
@@ -134,7 +142,9 @@ impl<'a> Frame<'a> {
             let names = self.name_width(NodeId(right - 1)) + self.name_width(NodeId(right));
             *gap = (names / 2 + 4).max(*gap);
         }
-        for (&index, (text, _)) in &self.side_texts {
+        let events = self.side_texts.iter().map(|(&index, (text, _))| (index, text));
+        let periods = self.story.annotations.periods.iter();
+        for (index, text) in events.chain(periods.map(|period| (period.from, &period.text))) {
             let node = self.story.trace.records[index].node;
             let gap = node.0 as usize + usize::from(self.side(node) > 0);
             let is_margin = gap == 0 || gap > last;
@@ -184,7 +194,8 @@ impl<'a> Frame<'a> {
                 End::Received(end) | End::Lost(end, Loss::Down) => moment(end)?,
                 _ => own + 1,
             };
-            Some(if round.is_multiple_of(2) || end == extra.len() { own } else { end })
+            let is_level = self.story.annotations.is_local(flight.id);
+            Some(if round.is_multiple_of(2) || end == extra.len() || is_level { own } else { end })
         });
         for moment in lower.collect::<BTreeSet<_>>() {
             extra[moment] += LINE * 3 / 4;

@@ -1,16 +1,28 @@
 //! Texts beside lifelines.
 
+use super::super::Style;
 use super::super::label::cut;
 use super::super::layers::bare;
 use super::super::story::{Story, Times};
 use super::super::transcript::{clock_text, facts_text, forgery_text};
-use super::super::{Style, Text};
 use super::{Look, MarkKind};
 use contract::node::{NodeId, Time};
 use simulator::trace::What;
 
 /// Returns the text beside the lifeline for this record, and its appearance.
 pub(super) fn side_text(story: &Story, style: &Style, index: usize) -> Option<(String, Look)> {
+    let annotations = &story.annotations;
+    if let Some(text) = annotations.asides.get(&index) {
+        return Some((text.clone(), Look::Request));
+    }
+    let (usual, look) = usual_side_text(story, style, index)?;
+    let text = annotations.labels.get(&index).cloned().unwrap_or(usual);
+    let look = if annotations.faded.contains(&index) { Look::Note } else { look };
+    let is_removed = annotations.labels.get(&index).is_some_and(String::is_empty);
+    (!is_removed).then_some((text, look))
+}
+
+fn usual_side_text(story: &Story, style: &Style, index: usize) -> Option<(String, Look)> {
     let label = |text: &str| abridged(&(style.label)(text), style.width);
     let short = |text: &str| cut(text, style.width);
     Some(match &story.trace.records[index].what {
@@ -117,8 +129,8 @@ pub(super) fn break_text(times: Times, span: Time) -> String {
 }
 
 /// Returns the mark on the lifeline for this event, if it has one.
-pub(super) fn mark(what: &What<Text>) -> Option<MarkKind> {
-    Some(match what {
+pub(super) fn mark(story: &Story, index: usize) -> Option<MarkKind> {
+    Some(match story.trace.records[index].what {
         What::Request { .. } => MarkKind::Request,
         What::Deliver { .. } => MarkKind::Deliver,
         What::Store { .. } => MarkKind::Store,
@@ -130,6 +142,7 @@ pub(super) fn mark(what: &What<Text>) -> Option<MarkKind> {
         | What::Betray => MarkKind::Note,
         What::Crash { .. } | What::Endless => MarkKind::Crash,
         What::Recover | What::Resume => MarkKind::Back,
+        _ if story.annotations.needs(index) => MarkKind::Tick,
         _ => return None,
     })
 }

@@ -18,8 +18,15 @@ pub(crate) struct Descriptions<'a> {
 }
 
 /// Returns a layout as an SVG element whose ids start with `prefix`. If it stands `alone`, it contains its styles.
-pub(crate) fn draw(prefix: &str, layout: &Layout, words: &Descriptions, alone: bool) -> String {
-    Writer { prefix: identifier(prefix), words, out: String::new() }.write(layout, alone)
+/// `backdrop` has further shapes, which lie behind the arrows and labels.
+pub(crate) fn draw(
+    prefix: &str,
+    layout: &Layout,
+    backdrop: &str,
+    words: &Descriptions,
+    alone: bool,
+) -> String {
+    Writer { prefix: identifier(prefix), words, out: String::new() }.write(layout, backdrop, alone)
 }
 
 /// Returns the class that recolours an indication which is no success: a violation, a doubt or an abort.
@@ -40,7 +47,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn write(mut self, layout: &Layout, alone: bool) -> String {
+    fn write(mut self, layout: &Layout, backdrop: &str, alone: bool) -> String {
         self.open(layout.width, layout.height, alone);
         for span in &layout.spans {
             self.span(span);
@@ -48,6 +55,7 @@ impl Writer<'_> {
         for &y in &layout.breaks {
             self.cut_short(&layout.columns, y);
         }
+        self.out += backdrop;
         let mut ends = BTreeMap::new();
         for arrow in &layout.arrows {
             ends.insert(arrow.index, Some(arrow.to));

@@ -101,7 +101,13 @@ impl Sketch {
             let event = self.message(index).map_or(index, |message| message.sent);
             Some(self.events[event].sentence.clone())
         };
-        pen::draw(prefix, layout, &Descriptions { title, description, tooltip: &tooltip }, false)
+        pen::draw(
+            prefix,
+            layout,
+            "",
+            &Descriptions { title, description, tooltip: &tooltip },
+            false,
+        )
     }
 
     /// Returns the message with this index of the layout.

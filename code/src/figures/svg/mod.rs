@@ -15,7 +15,7 @@ use contract::node::Time;
 pub fn svg(trace: &Trace<Text>, style: &Style) -> String {
     let story = Story::drawn(trace, style);
     let teller = Narrator::of(&story, style);
-    draw("run", &teller, &Layout::of_story(&story, style), Medium::File)
+    draw("run", &teller, &Layout::of_story(&story, style), "", Medium::File)
 }
 
 /// Returns the run as an SVG element for a page. Its ids all start with `prefix`, which must be unique on the page. It
@@ -23,7 +23,7 @@ pub fn svg(trace: &Trace<Text>, style: &Style) -> String {
 pub fn inline(prefix: &str, trace: &Trace<Text>, style: &Style) -> String {
     let story = Story::drawn(trace, style);
     let teller = Narrator::of(&story, style);
-    draw(prefix, &teller, &Layout::of_story(&story, style), Medium::Page)
+    draw(prefix, &teller, &Layout::of_story(&story, style), "", Medium::Page)
 }
 
 /// A picture for a page on which readers can change the run, and which shows its own explanations.
@@ -59,7 +59,7 @@ fn laid_out(
     let story = Story::drawn(trace, style);
     let teller = Narrator::of(&story, style);
     let layout = lay_out(&story);
-    let svg = draw(prefix, &teller, &layout, Medium::Lab);
+    let svg = draw(prefix, &teller, &layout, "", Medium::Lab);
     Live { svg, heights: layout.heights(trace), words: teller.sentences() }
 }
 
@@ -72,7 +72,13 @@ pub(crate) enum Medium {
 }
 
 /// Draws a layout. The tooltip of a record is its sentence in the transcript.
-pub(crate) fn draw(prefix: &str, teller: &Narrator, layout: &Layout, medium: Medium) -> String {
+pub(crate) fn draw(
+    prefix: &str,
+    teller: &Narrator,
+    layout: &Layout,
+    backdrop: &str,
+    medium: Medium,
+) -> String {
     let Narrator { story, style, .. } = teller;
     let title = match style.title.as_str() {
         "" => format!("A run of {} nodes", story.trace.nodes),
@@ -81,5 +87,5 @@ pub(crate) fn draw(prefix: &str, teller: &Narrator, layout: &Layout, medium: Med
     let tooltip = |index| (medium != Medium::Lab).then(|| teller.sentence(index))?;
     let words =
         Descriptions { title: &title, description: &summary(story, style), tooltip: &tooltip };
-    pen::draw(prefix, layout, &words, medium == Medium::File)
+    pen::draw(prefix, layout, backdrop, &words, medium == Medium::File)
 }

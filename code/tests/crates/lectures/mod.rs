@@ -13,6 +13,17 @@ fn every_run_is_the_one_in_its_golden_files() {
 }
 
 #[test]
+fn every_annotation_is_drawn() {
+    let mut missing = Vec::new();
+    for run in runs() {
+        let played = (run.play)();
+        let lacks = run.annotations().map(|all| all.missing(&played.trace, &played.style));
+        missing.extend(lacks.into_iter().flatten().map(|text| format!("{}: {text}", run.id)));
+    }
+    assert_eq!(missing, [""; 0]);
+}
+
+#[test]
 fn no_two_runs_have_one_name() {
     let ids: BTreeSet<_> = runs().iter().map(|run| run.id).collect();
     assert_eq!(ids.len(), runs().len());
