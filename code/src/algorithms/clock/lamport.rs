@@ -41,7 +41,6 @@ use crate::layer::*;
 use crate::service::{Deliver, FairLossLink};
 use std::marker::PhantomData;
 
-// ANCHOR: state
 /// Lamport clock: counts events, and is never behind a message that it has received.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lamport<M> {
@@ -49,7 +48,6 @@ pub struct Lamport<M> {
     t: u64,
     messages: PhantomData<M>,
 }
-// ANCHOR_END: state
 
 impl<M> Lamport<M> {
     /// For any number of nodes.
@@ -59,44 +57,58 @@ impl<M> Lamport<M> {
     }
 }
 
-// ANCHOR: layer
+impl<M: Value> Lamport<M> {
+    // ANCHOR: steps
+    /// Counts a local event.
+    fn local_event(&mut self) {
+        self.t += 1;
+    }
+
+    /// Counts a send event, and attaches its timestamp to the message.
+    fn send(&mut self, to: NodeId, msg: M, ctx: &mut Context<Self>) {
+        self.t += 1;
+        ctx.send(to, (self.t, msg));
+    }
+
+    /// Counts the receipt of a message that was sent with the timestamp `t`.
+    fn receive(&mut self, from: NodeId, (t, msg): (u64, M), ctx: &mut Context<Self>) {
+        self.t = self.t.max(t) + 1;
+        self.deliver(from, msg, ctx);
+    }
+    // ANCHOR_END: steps
+
+    /// Hands a message to the layer above, with the timestamp of its receipt.
+    fn deliver(&self, from: NodeId, msg: M, ctx: &mut Context<Self>) {
+        ctx.indicate(Stamped { time: self.t, event: Happened::Received { from, msg } });
+    }
+}
+
 impl<M: Value> Layer for Lamport<M> {
     type Implements = Timestamps<u64, M>;
     type Uses = FairLossLink<(u64, M)>;
     type Timer = NoTimer;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
-    // ANCHOR_END: layer
 
-    // ANCHOR: request
+    /// Counts a local event or a send event, and reports its timestamp to the layer above.
     fn on_request(&mut self, step: ClockRequest<M>, ctx: &mut Context<Self>) {
-        match step {
-            // A local event.
+        let event = match step {
             ClockRequest::Local => {
-                self.t += 1;
-                ctx.indicate(Stamped { time: self.t, event: Happened::Local });
+                self.local_event();
+                Happened::Local
             }
-            // The node sends a message.
             ClockRequest::Send { to, msg } => {
-                self.t += 1;
-                ctx.send(to, (self.t, msg.clone()));
-                ctx.indicate(Stamped { time: self.t, event: Happened::Sent { to, msg } });
+                self.send(to, msg.clone(), ctx);
+                Happened::Sent { to, msg }
             }
-        }
+        };
+        ctx.indicate(Stamped { time: self.t, event });
     }
-    // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A message arrives with the timestamp of its sending.
-    fn on_receive(
-        &mut self,
-        Deliver { from, msg: (t, msg) }: Deliver<(u64, M)>,
-        ctx: &mut Context<Self>,
-    ) {
-        self.t = self.t.max(t) + 1;
-        ctx.indicate(Stamped { time: self.t, event: Happened::Received { from, msg } });
+    fn on_receive(&mut self, packet: Deliver<(u64, M)>, ctx: &mut Context<Self>) {
+        self.receive(packet.from, packet.msg, ctx);
     }
-    // ANCHOR_END: receive
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

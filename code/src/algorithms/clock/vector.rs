@@ -45,18 +45,20 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::marker::PhantomData;
 
-// ANCHOR: time
 /// A vector timestamp: for each node, how many of its events are known.
 #[derive(Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct VectorTime(pub PerNode<u64>);
 
 impl VectorTime {
+    // ANCHOR: merge
     /// Adopts each entry of `other` that is greater than its own.
     pub fn merge(&mut self, other: &VectorTime) {
         for node in other.0.nodes() {
             self.0[node] = self.0[node].max(other.0[node]);
         }
     }
+    // ANCHOR_END: merge
+
     /// Whether no entry is greater than that of `other`.
     fn is_within(&self, other: &VectorTime) -> bool {
         self.0.iter().all(|(node, &count)| count <= other.0[node])
@@ -74,7 +76,6 @@ impl PartialOrd for VectorTime {
         }
     }
 }
-// ANCHOR_END: time
 
 impl fmt::Debug for VectorTime {
     /// As the list of its entries.
@@ -91,7 +92,6 @@ impl fmt::Display for VectorTime {
     }
 }
 
-// ANCHOR: state
 /// Vector clock: counts the known events of each node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vector<M> {
@@ -99,12 +99,38 @@ pub struct Vector<M> {
     t: VectorTime,
     messages: PhantomData<M>,
 }
-// ANCHOR_END: state
 
 impl<M> Vector<M> {
     /// For a system of `n` nodes.
     pub fn new(n: u32) -> Self {
         Vector { t: VectorTime(PerNode::new(n, 0)), messages: PhantomData }
+    }
+}
+
+impl<M: Value> Vector<M> {
+    // ANCHOR: steps
+    /// Counts a local event.
+    fn local_event(&mut self, ctx: &Context<Self>) {
+        self.t.0[ctx.me] += 1;
+    }
+
+    /// Counts a send event, and attaches its timestamp to the message.
+    fn send(&mut self, to: NodeId, msg: M, ctx: &mut Context<Self>) {
+        self.t.0[ctx.me] += 1;
+        ctx.send(to, (self.t.clone(), msg));
+    }
+
+    /// Counts the receipt of a message that was sent with the timestamp `t`.
+    fn receive(&mut self, from: NodeId, (t, msg): (VectorTime, M), ctx: &mut Context<Self>) {
+        self.t.merge(&t);
+        self.t.0[ctx.me] += 1;
+        self.deliver(from, msg, ctx);
+    }
+    // ANCHOR_END: steps
+
+    /// Hands a message to the layer above, with the timestamp of its receipt.
+    fn deliver(&self, from: NodeId, msg: M, ctx: &mut Context<Self>) {
+        ctx.indicate(Stamped { time: self.t.clone(), event: Happened::Received { from, msg } });
     }
 }
 
@@ -115,37 +141,25 @@ impl<M: Value> Layer for Vector<M> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: request
+    /// Counts a local event or a send event, and reports its timestamp to the layer above.
     fn on_request(&mut self, step: ClockRequest<M>, ctx: &mut Context<Self>) {
-        match step {
-            // A local event.
+        let event = match step {
             ClockRequest::Local => {
-                self.t.0[ctx.me] += 1;
-                ctx.indicate(Stamped { time: self.t.clone(), event: Happened::Local });
+                self.local_event(ctx);
+                Happened::Local
             }
-            // The node sends a message.
             ClockRequest::Send { to, msg } => {
-                self.t.0[ctx.me] += 1;
-                ctx.send(to, (self.t.clone(), msg.clone()));
-                let event = Happened::Sent { to, msg };
-                ctx.indicate(Stamped { time: self.t.clone(), event });
+                self.send(to, msg.clone(), ctx);
+                Happened::Sent { to, msg }
             }
-        }
+        };
+        ctx.indicate(Stamped { time: self.t.clone(), event });
     }
-    // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A message arrives with the timestamp of its sending.
-    fn on_receive(
-        &mut self,
-        Deliver { from, msg: (t, msg) }: Deliver<(VectorTime, M)>,
-        ctx: &mut Context<Self>,
-    ) {
-        self.t.merge(&t);
-        self.t.0[ctx.me] += 1;
-        ctx.indicate(Stamped { time: self.t.clone(), event: Happened::Received { from, msg } });
+    fn on_receive(&mut self, packet: Deliver<(VectorTime, M)>, ctx: &mut Context<Self>) {
+        self.receive(packet.from, packet.msg, ctx);
     }
-    // ANCHOR_END: receive
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

@@ -39,14 +39,15 @@ const MUTANTS: &[Mutant] = mutants! {
             - "self.t = self.t.max(t) + 1;"
             + "self.t = t + 1;";
         "lamport-counts-messages-only" breaks "causality::total_order": "the node does not count local events, so a local event gets the same timestamp as the event before it",
-            - "                self.t += 1;
-                ctx.indicate(Stamped { time: self.t, event: Happened::Local });"
-            + "                ctx.indicate(Stamped { time: self.t, event: Happened::Local });";
+            - "    fn local_event(&mut self) {
+        self.t += 1;
+    }"
+            + "    fn local_event(&mut self) {}";
         "lamport-stamp-before-increment" breaks "causality::consistent": "the sender puts its timestamp on the message before it increments its counter, so the receive event can get the same timestamp as the send event",
-            - "                self.t += 1;
-                ctx.send(to, (self.t, msg.clone()));"
-            + "                ctx.send(to, (self.t, msg.clone()));
-                self.t += 1;";
+            - "        self.t += 1;
+        ctx.send(to, (self.t, msg));"
+            + "        ctx.send(to, (self.t, msg));
+        self.t += 1;";
         "lamport-drops-what-is-behind" breaks "causality::told": "the receiver drops every message that has a lower timestamp than its own, as if the message were out of date",
             - "        self.t = self.t.max(t) + 1;"
             + "        if t < self.t {
