@@ -45,7 +45,11 @@ pub(crate) const RAFT: Template = Template {
         ),
         (
             "on_forward",
-            "As the leader, append the message if it is the next one of that node, send it to all others, and see whether it can be committed. Keep a message that arrives early in `buffer`, and append it when its turn comes.",
+            "As the leader, extend the log by the message if it is the next one of that node, and see whether it can be committed. Keep a message that arrives early in `buffer`, and append it when its turn comes.",
+        ),
+        (
+            "extend_log",
+            "Append the entries, acknowledge them yourself, and send them to all others.",
         ),
         (
             "on_heartbeat",
@@ -66,6 +70,10 @@ pub(crate) const RAFT: Template = Template {
         (
             "append_entries",
             "Discard entries that contradict the leader's, append missing ones, and commit the entries that the leader has committed. An old request must not cut off later entries.",
+        ),
+        (
+            "discard_conflicts",
+            "Truncate the log at the first entry whose term differs from the suffix's.",
         ),
         (
             "on_log_response",
@@ -116,6 +124,7 @@ pub(crate) const RAFT: Template = Template {
             write: &[
                 "broadcast",
                 "on_forward",
+                "extend_log",
                 "on_log_request",
                 "append_entries",
                 "on_log_response",
@@ -129,7 +138,7 @@ pub(crate) const RAFT: Template = Template {
             wanted: "Packets are lost, duplicated and late, and leaders change. If logs differ, they become equal again.",
             runs: Runs::Lossy,
             judged: Judged::All,
-            write: &["append_entries", "on_log_response"],
+            write: &["append_entries", "discard_conflicts", "on_log_response"],
             ask: "What does a follower answer when it lacks what comes before the entries, and what does the leader send next? What does an old request do to a log that has grown since?",
         },
         Step {

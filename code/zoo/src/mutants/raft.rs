@@ -159,17 +159,13 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        let _ = (RaftWrite::Append(entry.clone()), &ctx);
         self.log.push(entry);";
         "raft-leader-not-counted" breaks "raft::progress": "the leader does not count itself, so a bare majority is not enough to commit an entry",
-            - "            self.progress[ctx.me].acked_length = self.length();\n"
+            - "        self.progress[ctx.me].acked_length = self.length();\n"
             + "";
         "raft-no-heartbeat" breaks "raft::progress": "the leader sends entries only when there is a new message, so entries that are lost are not sent again",
-            - "                self.replicate_log(follower, ctx);
-            }
-        }
-        self.forward_waiting"
-            + "                let _ = (follower, &ctx);
-            }
-        }
-        self.forward_waiting";
+            - "            for follower in self.others(ctx.me) {
+                self.replicate_log(follower, ctx);"
+            + "            for follower in self.others(ctx.me) {
+                let _ = (follower, &ctx);";
     }
     // It stores the new term before it answers, as it must. In runs of version 1, no crash could come between its answer
     // and its vote.

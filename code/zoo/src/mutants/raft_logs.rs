@@ -78,10 +78,10 @@ const MUTANTS: &[Mutant] = mutants! {
             - "            if self.log[index as usize].term != suffix[(index - prefix_len) as usize].term {"
             + "            if index >= prefix_len {";
         "raft-never-truncates" breaks "raft::state_machine_safety": "a follower keeps its own entries where the leader has others",
-            - "                self.truncate(prefix_len + shared, ctx);"
-            + "                let _ = Self::truncate;";
+            - "        self.truncate(prefix_len + shared, ctx);"
+            + "        let _ = Self::truncate;";
         "raft-replaces-in-place" breaks "raft::log_matching": "a follower replaces the entries that differ, but keeps its own entries after them",
-            - "                self.truncate(prefix_len + shared, ctx);
+            - "                self.discard_conflicts(prefix_len, &suffix, ctx);
             }
         }
         for entry"

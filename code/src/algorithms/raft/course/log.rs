@@ -4,39 +4,17 @@
 /*
 ANCHOR: pseudocode_4
 on request to broadcast msg
-    number ← next_number(me) if waiting is empty, else its last number + 1
-    append (number, msg) to waiting, and store it
-    forward(number, msg)
-
-function forward(number, msg)
-    if current_leader ≠ none      -- a leader handles its own at once
-        send Forward(number, msg) to current_leader
-
-function forward_waiting()
-    for each (number, msg) in waiting
-        forward(number, msg)
-
-on receiving Forward(number, msg) from sender
-    if current_role = Leader and number > next_number(sender)
-        add (sender, number, msg) to buffer
-    if current_role = Leader and number = next_number(sender)
-        append (current_term, sender, number, msg) to log, and store it
-        while buffer has the message next_number(sender) of sender
-            move it to log in the same way
+    if current_role = Leader
+        append (msg, current_term) to log, and store it
         acked_length[me] ← |log|
         for each follower ≠ me
             replicate_log(follower)
-        commit_log_entries()      -- part 9
+    else
+        forward the request to current_leader, over a FIFO link
 
-function next_number(node)
-    return how many entries of log are from node
-
-on timeout of Heartbeat
-    if current_role = Leader
-        for each follower ≠ me
-            replicate_log(follower)
-    forward_waiting()
-    start timer Heartbeat
+periodically, if current_role = Leader
+    for each follower ≠ me
+        replicate_log(follower)
 ANCHOR_END: pseudocode_4
 
 ANCHOR: pseudocode_5
@@ -51,7 +29,8 @@ ANCHOR: pseudocode_6
 on receiving LogRequest(term, prefix_len, prefix_term,
                         leader_commit, suffix) from leader
     if term = current_term
-        follow(leader)
+        current_role ← Follower, current_leader ← leader
+        start timer Election
     log_ok ← |log| ≥ prefix_len and last_term(prefix_len) = prefix_term
     if term = current_term and log_ok
         append_entries(prefix_len, leader_commit, suffix)     -- part 7
@@ -59,13 +38,6 @@ on receiving LogRequest(term, prefix_len, prefix_term,
         send LogResponse(current_term, ack, true) to leader
     else
         send LogResponse(current_term, 0, false) to leader
-
-function follow(leader)
-    current_role ← Follower
-    start timer Election
-    if current_leader = none
-        current_leader ← leader
-        forward_waiting()
 ANCHOR_END: pseudocode_6
 
 ANCHOR: pseudocode_7
@@ -74,11 +46,15 @@ function append_entries(prefix_len, leader_commit, suffix)
     if suffix is not empty and |log| > prefix_len
         index ← min(|log|, end) − 1       -- the last index that both cover
         if log[index].term ≠ suffix[index − prefix_len].term
-            truncate log before the first term that differs, and store it
+            truncate log to prefix_len entries, and store it
     for each entry of suffix that lies beyond the end of log
         append entry to log, and store it
-    if min(leader_commit, end) > commit_length
-        commit(min(leader_commit, end))   -- part 9
+    if leader_commit > commit_length
+        commit(leader_commit)
+
+function commit(length)
+    deliver the messages of log[commit_length], …, log[length − 1]
+    store commit_length ← length
 ANCHOR_END: pseudocode_7
 
 ANCHOR: pseudocode_8
@@ -96,18 +72,39 @@ ANCHOR_END: pseudocode_8
 
 ANCHOR: pseudocode_9
 function commit_log_entries()
-    ready ← the greatest r with acked_length[j] ≥ r for quorum() nodes j
+    ready ← the greatest r with acked_length[j] ≥ r for a majority of nodes j
     if ready > commit_length and last_term(ready) = current_term
-        commit(ready)
-
-function commit(length)
-    entries ← log[commit_length], …, log[length − 1]
-    commit_length ← length
-    remove my own messages among entries from waiting
-    store commit_length and waiting
-    for each entry in entries
-        deliver entry.msg from entry.from
+        commit(ready)             -- part 7
 ANCHOR_END: pseudocode_9
+
+ANCHOR: pseudocode_resubmission
+initially
+    waiting ← []                  -- my own (number, msg), on stable storage
+    buffer ← {}                   -- emptied whenever I become the leader
+
+on request to broadcast msg
+    number ← next_number(me) if waiting is empty, else its last number + 1
+    append (number, msg) to waiting, and store it
+    send Forward(number, msg) to current_leader, if there is one
+
+periodically, and on learning of a new leader (which may be me)
+    for each (number, msg) in waiting
+        send Forward(number, msg) to current_leader, if there is one
+
+on receiving Forward(number, msg) from sender, if current_role = Leader
+    if number > next_number(sender)
+        add (sender, number, msg) to buffer
+    if number = next_number(sender)
+        take the sender's messages number + 1, number + 2, … out of buffer
+        append msg and those to log, and replicate them       -- part 4
+        commit_log_entries()
+
+on committing one of my own messages
+    remove it from waiting
+
+function next_number(node)
+    return how many entries of log are from node
+ANCHOR_END: pseudocode_resubmission
 */
 
 use super::{ELECTION, Entry, Forward, HEARTBEAT, LogRequest, LogResponse, Packet, Progress};
@@ -116,7 +113,7 @@ use crate::layer::*;
 
 impl<M: Value> Raft<M> {
     // ANCHOR: broadcast
-    /// Part 4: the application broadcasts a message. It waits here until it is delivered.
+    /// Numbers a message of the application, which waits here until it is delivered.
     pub(super) fn broadcast(&mut self, msg: M, ctx: &mut Context<Self>) {
         let number = match self.waiting.back() {
             Some(last) => last.number + 1,
@@ -128,15 +125,6 @@ impl<M: Value> Raft<M> {
         self.forward(forward, ctx);
     }
 
-    /// Passes a message on to the leader, if one is known.
-    fn forward(&mut self, forward: Forward<M>, ctx: &mut Context<Self>) {
-        match self.current_leader {
-            Some(leader) if leader == ctx.me => self.on_forward(ctx.me, forward, ctx),
-            Some(leader) => ctx.send(leader, Packet::Forward(forward)),
-            None => {}
-        }
-    }
-
     /// Passes on all messages that wait.
     pub(super) fn forward_waiting(&mut self, ctx: &mut Context<Self>) {
         for forward in self.waiting.clone() {
@@ -146,7 +134,29 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: broadcast
 
     // ANCHOR: forward
-    /// Part 4: the leader appends a message of the node `from`, or buffers it until its turn comes.
+    /// Part 4: passes a message to the leader, whose `on_forward` calls `extend_log`.
+    fn forward(&mut self, forward: Forward<M>, ctx: &mut Context<Self>) {
+        match self.current_leader {
+            Some(leader) if leader == ctx.me => self.on_forward(ctx.me, forward, ctx),
+            Some(leader) => ctx.send(leader, Packet::Forward(forward)),
+            None => {}
+        }
+    }
+
+    /// Part 4: the leader appends entries of its term, and replicates them.
+    fn extend_log(&mut self, entries: Vec<Entry<M>>, ctx: &mut Context<Self>) {
+        for entry in entries {
+            self.append(entry, ctx);
+        }
+        self.progress[ctx.me].acked_length = self.length();
+        for follower in self.others(ctx.me) {
+            self.replicate_log(follower, ctx);
+        }
+    }
+    // ANCHOR_END: forward
+
+    // ANCHOR: in_order
+    /// The leader accepts a message of the node `from`, or buffers it until its turn comes.
     pub(super) fn on_forward(
         &mut self,
         from: NodeId,
@@ -154,15 +164,13 @@ impl<M: Value> Raft<M> {
         ctx: &mut Context<Self>,
     ) {
         if self.current_role == Role::Leader && number == self.next_number(from) {
-            self.append(Entry { term: self.current_term, from, number, msg }, ctx);
+            let mut entries = vec![Entry { term: self.current_term, from, number, msg }];
             for number in number + 1.. {
                 let Some(msg) = self.buffer.remove(&(from, number)) else { break };
-                self.append(Entry { term: self.current_term, from, number, msg }, ctx);
+                entries.push(Entry { term: self.current_term, from, number, msg });
             }
-            self.progress[ctx.me].acked_length = self.length();
-            for follower in self.others(ctx.me) {
-                self.replicate_log(follower, ctx);
-            }
+            self.extend_log(entries, ctx);
+            // In a system of one node, no acknowledgement will come.
             self.commit_log_entries(ctx);
         } else if self.current_role == Role::Leader && number > self.next_number(from) {
             self.buffer.insert((from, number), msg);
@@ -174,26 +182,27 @@ impl<M: Value> Raft<M> {
         let last = self.log.iter().rev().find(|entry| entry.from == from);
         last.map_or(0, |entry| entry.number + 1)
     }
+    // ANCHOR_END: in_order
 
     /// Adds an entry to the log, also on stable storage.
     fn append(&mut self, entry: Entry<M>, ctx: &mut Context<Self>) {
         ctx.store(RaftWrite::Append(entry.clone()));
         self.log.push(entry);
     }
-    // ANCHOR_END: forward
 
-    // ANCHOR: heartbeat
     /// Part 4: a heartbeat is due. Lost entries are sent again with it.
     pub(super) fn on_heartbeat(&mut self, ctx: &mut Context<Self>) {
+        // ANCHOR: heartbeat
+        // Periodically:
         if self.current_role == Role::Leader {
             for follower in self.others(ctx.me) {
                 self.replicate_log(follower, ctx);
             }
         }
+        // ANCHOR_END: heartbeat
         self.forward_waiting(ctx);
         ctx.set_timer(Timer::Heartbeat, HEARTBEAT);
     }
-    // ANCHOR_END: heartbeat
 
     // ANCHOR: replicate_log
     /// Part 5: sends the follower every entry that it is not assumed to have.
@@ -210,7 +219,6 @@ impl<M: Value> Raft<M> {
     }
     // ANCHOR_END: replicate_log
 
-    // ANCHOR: log_request
     /// Part 6: a leader sends the end of its log.
     pub(super) fn on_log_request(
         &mut self,
@@ -218,6 +226,8 @@ impl<M: Value> Raft<M> {
         LogRequest { term, prefix_len, prefix_term, leader_commit, suffix }: LogRequest<M>,
         ctx: &mut Context<Self>,
     ) {
+        // ANCHOR: log_request
+        // A `LogRequest` has arrived. `follow` sets the role, the leader and the election timer.
         if term == self.current_term {
             self.follow(leader, ctx);
         }
@@ -230,6 +240,7 @@ impl<M: Value> Raft<M> {
             LogResponse { term: self.current_term, ack: 0, success: false }
         };
         ctx.send(leader, Packet::LogResponse(response));
+        // ANCHOR_END: log_request
     }
 
     /// Part 6: follows the leader of the current term.
@@ -243,9 +254,7 @@ impl<M: Value> Raft<M> {
         }
         // ANCHOR_END: note_leader
     }
-    // ANCHOR_END: log_request
 
-    // ANCHOR: append_entries
     /// Part 7: adopts `suffix`, which follows the first `prefix_len` entries in the leader's log.
     fn append_entries(
         &mut self,
@@ -254,6 +263,8 @@ impl<M: Value> Raft<M> {
         suffix: Vec<Entry<M>>,
         ctx: &mut Context<Self>,
     ) {
+        // ANCHOR: append_entries
+        // To append the entries of `suffix`:
         let end = prefix_len + suffix.len() as u64;
         if !suffix.is_empty() && self.length() > prefix_len {
             // ANCHOR: last_index
@@ -261,33 +272,39 @@ impl<M: Value> Raft<M> {
             let index = self.length().min(end) - 1;
             // ANCHOR_END: last_index
             if self.log[index as usize].term != suffix[(index - prefix_len) as usize].term {
-                // The common part of the logs stays, or a crash between the writes could lose
-                // committed entries.
-                let same =
-                    |(length, entry): &(u64, &Entry<M>)| self.last_term(*length) == entry.term;
-                let shared = (prefix_len + 1..).zip(&suffix).take_while(same).count() as u64;
-                debug_assert!(prefix_len + shared >= self.commit_length, "committed entries stay");
-                self.truncate(prefix_len + shared, ctx);
+                self.discard_conflicts(prefix_len, &suffix, ctx);
             }
         }
         for entry in suffix.into_iter().skip((self.length() - prefix_len) as usize) {
             self.append(entry, ctx);
         }
+        // ANCHOR_END: append_entries
         // Entries after `end` have not been compared with the leader's log.
         let leader_commit = leader_commit.min(end);
+        // ANCHOR: follow_commit
         if leader_commit > self.commit_length {
             self.commit(leader_commit, ctx);
         }
+        // ANCHOR_END: follow_commit
     }
+
+    // ANCHOR: discard_conflicts
+    /// Truncates the log at its first conflict with `suffix`. The entries before that stay, or a
+    /// crash between the writes could lose committed entries.
+    fn discard_conflicts(&mut self, prefix_len: u64, suffix: &[Entry<M>], ctx: &mut Context<Self>) {
+        let same = |(length, entry): &(u64, &Entry<M>)| self.last_term(*length) == entry.term;
+        let shared = (prefix_len + 1..).zip(suffix).take_while(same).count() as u64;
+        debug_assert!(prefix_len + shared >= self.commit_length, "committed entries stay");
+        self.truncate(prefix_len + shared, ctx);
+    }
+    // ANCHOR_END: discard_conflicts
 
     /// Discards all but the first `length` entries, also on stable storage.
     fn truncate(&mut self, length: u64, ctx: &mut Context<Self>) {
         ctx.store(RaftWrite::Truncate(length));
         self.log.truncate(length as usize);
     }
-    // ANCHOR_END: append_entries
 
-    // ANCHOR: log_response
     /// Part 8: a follower has accepted entries, or refused them.
     pub(super) fn on_log_response(
         &mut self,
@@ -295,6 +312,8 @@ impl<M: Value> Raft<M> {
         LogResponse { term, ack, success }: LogResponse,
         ctx: &mut Context<Self>,
     ) {
+        // ANCHOR: log_response
+        // A `LogResponse` has arrived.
         if self.current_role != Role::Leader || term != self.current_term {
             return;
         }
@@ -306,8 +325,8 @@ impl<M: Value> Raft<M> {
             progress.sent_length -= 1;
             self.replicate_log(follower, ctx);
         }
+        // ANCHOR_END: log_response
     }
-    // ANCHOR_END: log_response
 
     // ANCHOR: commit_log_entries
     /// Part 9: commits the entries that a quorum has, if the last of them is of the current term.
@@ -322,17 +341,20 @@ impl<M: Value> Raft<M> {
         }
         // ANCHOR_END: committed
     }
+    // ANCHOR_END: commit_log_entries
 
     /// Delivers the entries up to `length`.
     pub(super) fn commit(&mut self, length: u64, ctx: &mut Context<Self>) {
         let ready = &self.log[self.commit_length as usize..length as usize];
         let own = ready.iter().filter(|entry| entry.from == ctx.me).count();
         ctx.store(RaftWrite::Commit { length, own: own as u64 });
+        // ANCHOR: deliver
+        // To commit `ready`, the entries from `commit_length` up to `length`:
         for entry in ready {
             ctx.deliver(entry.from, entry.msg.clone());
         }
         self.commit_length = length;
+        // ANCHOR_END: deliver
         self.waiting.drain(..own.min(self.waiting.len()));
     }
-    // ANCHOR_END: commit_log_entries
 }

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 /// A number that only grows. Each term has at most one leader.
 pub type Term = u64;
 
-// ANCHOR: entry
 /// An entry of the log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Entry<M> {
@@ -19,7 +18,6 @@ pub struct Entry<M> {
     /// The message.
     pub msg: M,
 }
-// ANCHOR_END: entry
 
 /// The packets between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -49,7 +47,6 @@ impl<M> Packet<M> {
     }
 }
 
-// ANCHOR: messages
 /// A candidate's request for a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct VoteRequest {
@@ -104,4 +101,3 @@ pub struct Forward<M> {
     /// The message.
     pub msg: M,
 }
-// ANCHOR_END: messages

@@ -47,34 +47,26 @@ ANCHOR: pseudocode_state
 initially, on stable storage
     current_term ← 0
     voted_for ← none              -- my vote in current_term
-    log ← []                      -- entries (term, from, number, msg)
+    log ← []                      -- entries (msg, term)
     commit_length ← 0             -- how many entries I have delivered
-    waiting ← []                  -- my own (number, msg), until delivered
 
-initially
+initially, and on recovery
     current_role ← Follower
     current_leader ← none
     votes_received ← {}                     -- used by a candidate
     sent_length[j] ← 0 for every node j     -- used by a leader
     acked_length[j] ← 0 for every node j    -- used by a leader
-    buffer ← {}                             -- used by a leader
 
 function last_term(length)        -- of the first length entries of log
-    if length = 0
-        return 0
-    return log[length − 1].term
-
-function quorum()
-    return ⌈(n + 1) / 2⌉
+    return 0 if length = 0, else log[length − 1].term
 ANCHOR_END: pseudocode_state
 
 ANCHOR: pseudocode_terms
 on receiving any packet with term > current_term, before its handler
     store current_term ← term, voted_for ← none
-    if current_role = Leader or the packet is a response
+    if current_role = Leader
         start timer Election
     current_role ← Follower
-    current_leader ← none
 ANCHOR_END: pseudocode_terms
 */
 
@@ -124,6 +116,7 @@ pub enum Timer {
 /// A node of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft<M> {
+    // ANCHOR: stored_variables
     // On stable storage:
     /// The newest term that this node knows.
     current_term: Term,
@@ -133,17 +126,20 @@ pub struct Raft<M> {
     log: Vec<Entry<M>>,
     /// The number of entries that are committed, and so delivered.
     commit_length: u64,
+    // ANCHOR_END: stored_variables
     /// Its own messages that are not delivered yet.
     waiting: VecDeque<Forward<M>>,
 
+    // ANCHOR: other_variables
     // In memory:
     current_role: Role,
     /// The leader of the current term, if known.
     current_leader: Option<NodeId>,
     /// As a candidate: the nodes that voted for it.
     votes_received: BTreeSet<NodeId>,
-    /// As the leader: its knowledge of each node's log.
+    /// As the leader: `sent_length` and `acked_length` of each node.
     progress: PerNode<Progress>,
+    // ANCHOR_END: other_variables
     /// As the leader: forwarded messages that have arrived early, by sender and number.
     buffer: BTreeMap<(NodeId, u64), M>,
 }
@@ -175,16 +171,17 @@ impl<M: Value> Raft<M> {
         }
     }
 
-    // ANCHOR: helpers
     /// The length of the log.
     fn length(&self) -> u64 {
         self.log.len() as u64
     }
 
+    // ANCHOR: last_term
     /// The term of the last of the first `length` entries; 0 if `length` is 0.
     fn last_term(&self, length: u64) -> Term {
         length.checked_sub(1).map_or(0, |last| self.log[last as usize].term)
     }
+    // ANCHOR_END: last_term
 
     /// The size of a quorum: any two quorums have a node in common.
     fn quorum(&self) -> usize {
@@ -198,7 +195,6 @@ impl<M: Value> Raft<M> {
     fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<M> {
         self.nodes().filter(move |&node| node != me)
     }
-    // ANCHOR_END: helpers
 }
 
 impl<M: Value> Layer for Raft<M> {
@@ -212,7 +208,6 @@ impl<M: Value> Layer for Raft<M> {
         timing: Timing::PartiallySynchronous,
     };
 
-    // ANCHOR: recovery
     /// Part 1: a node starts as a follower, and waits for a leader.
     fn on_start(&mut self, ctx: &mut Context<Self>) {
         ctx.set_timer(Timer::Election, ELECTION);
@@ -226,7 +221,6 @@ impl<M: Value> Layer for Raft<M> {
         node.on_start(ctx);
         node
     }
-    // ANCHOR_END: recovery
 
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
@@ -239,7 +233,6 @@ impl<M: Value> Layer for Raft<M> {
         self.broadcast(msg, ctx);
     }
 
-    // ANCHOR: receive
     /// Adopts the term of the packet if it is higher, and then handles the packet.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet<M>>, ctx: &mut Context<Self>) {
         // ANCHOR: higher_term
@@ -260,7 +253,6 @@ impl<M: Value> Layer for Raft<M> {
             Packet::Forward(forward) => self.on_forward(from, forward, ctx),
         }
     }
-    // ANCHOR_END: receive
 
     fn facts(&self) -> Vec<Fact> {
         let log = self.log.iter().map(|entry| format!("{:?}/{}", entry.msg, entry.term));
