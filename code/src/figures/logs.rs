@@ -2,7 +2,7 @@
 //!
 //! The logs come from the observable facts about the nodes at one moment of a run.
 
-use super::board::canvas::{Canvas, GOOD};
+use super::board::canvas::{Canvas, GOOD, INK};
 use super::drawing::{escape, identifier};
 use super::figure::framed;
 use super::label;
@@ -114,12 +114,23 @@ pub struct Step {
     pub says: String,
     /// The logs after it.
     pub logs: Vec<Log>,
-    /// The places that show a violation: the number of a log, and the index of an entry or `None` for role and term.
+    /// The places to frame: the number of a log, and the index of an entry or `None` for role and term.
     pub marked: Vec<(usize, Option<usize>)>,
 }
 
-/// Returns a figure that shows a run as a numbered sequence of states. `id` must be unique on the page.
+/// Returns a figure that shows a run as a numbered sequence of states, with red frames around the
+/// places that show a violation. `id` must be unique on the page.
 pub fn steps(id: &str, caption: &str, steps: &[Step]) -> String {
+    framed_steps(id, caption, steps, "class=\"run-violation\"")
+}
+
+/// Like [`steps`], for a run in which nothing is wrong: the frames only say where to look.
+pub fn correct_steps(id: &str, caption: &str, steps: &[Step]) -> String {
+    framed_steps(id, caption, steps, &format!("style=\"fill:none;stroke:{INK};stroke-width:2.5\""))
+}
+
+/// Draws the steps. `look` is the attribute that styles a frame.
+fn framed_steps(id: &str, caption: &str, steps: &[Step], look: &str) -> String {
     let all: Vec<Log> = steps.iter().flat_map(|step| step.logs.clone()).collect();
     let columns = longest(&all);
     let left = if columns == 0 { 36 } else { room_for_states(&all) };
@@ -136,7 +147,7 @@ pub fn steps(id: &str, caption: &str, steps: &[Step]) -> String {
                 });
             let (y, high) = (HEAD + ROW * row as i32 - 3, HEIGHT + 6);
             canvas.raw(&format!(
-                "<rect class=\"run-violation\" x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{high}\" rx=\"6\"/>"
+                "<rect {look} x=\"{x}\" y=\"{y}\" width=\"{wide}\" height=\"{high}\" rx=\"6\"/>"
             ));
         }
         let svg = canvas.finish((width, height), &describe(logs));

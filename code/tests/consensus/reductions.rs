@@ -3,11 +3,15 @@
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes};
 use distsys::consensus::{FromTotalOrder, ToTotalOrder};
+use distsys::draw::annotations::{Annotations, Events};
+use distsys::draw::board::{self, Position};
+use distsys::draw::figure::framed;
 use distsys::layer::{Layer, MILLIS, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::consensus::style;
 use distsys::service::{Broadcast, Consensus, Propose};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Network, Node, Script, What, World};
 use tests::golden;
 
@@ -35,9 +39,27 @@ fn what_is_delivered_first_is_decided() {
         _ => None,
     });
     assert_eq!(decided.map(|(_, value)| value).collect::<Vec<_>>(), ["Ann"; 3]);
-    let caption = "C proposes Ann as the buyer, and a little later B proposes Bob. A is the leader that orders the broadcasts. \
-                   Every node decides on Ann, because that proposal is delivered first.";
-    golden::check_run("consensus-by-broadcast", caption, &trace.text(), &style());
+    let caption = "Every node delivers Ann before Bob, so every node decides on Ann. The faint \
+                   arrows are the packets of the total order broadcast.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let mut annotations = Annotations::new()
+        .fade(&run.sends())
+        .label(&run.requests().at(C), "propose Ann")
+        .label(&run.requests().at(B), "propose Bob")
+        .label(&run.deliveries(), "Ann is first: decide Ann");
+    for second in run.receipts().containing("Bob").each() {
+        annotations = annotations.instant(&second, "Bob is second: ignore");
+    }
+    golden::check_figure("consensus-by-broadcast", caption, &trace, &style(), &annotations);
+}
+
+/// Returns the position and the message in a packet with a proposal.
+fn proposal(packet: &str) -> (usize, String) {
+    let packet = Printed::parse(packet).unwrap();
+    let proposal = packet.inside("First").unwrap().part(0).unwrap();
+    let message = proposal.find_field("msg").unwrap().text();
+    (proposal.part(0).unwrap().number().unwrap(), message.trim_matches('"').to_string())
 }
 
 #[test]
@@ -56,7 +78,20 @@ fn what_loses_its_position_is_proposed_again() {
         let here: Vec<_> = delivered.iter().filter(|it| it.0 == node).map(|it| it.1).collect();
         assert_eq!(here, ["m1", "m2"]);
     }
-    let caption = "Both messages are proposed for position 1, and m1 is decided. When B learns of this decision, it \
-                   proposes m2 again, for position 2.";
-    golden::check_run("total-order-by-consensus", caption, &trace.text(), &style());
+    let winners = delivered.iter().filter(|(node, _)| *node == A);
+    let mut positions: Vec<_> = winners
+        .map(|(_, msg)| Position { proposals: Vec::new(), winner: msg.to_string() })
+        .collect();
+    let trace = trace.text();
+    for send in Events::of(&trace).sends().containing("First").each() {
+        let (position, message) = proposal(send.value().unwrap());
+        positions[position - 1].proposals.push((send.record().unwrap().node.to_string(), message));
+    }
+    let proposals: Vec<_> = positions.iter().map(|position| position.proposals.len()).collect();
+    assert_eq!(proposals, [2, 1]);
+    let caption = "Each position has its own instance of consensus. m2 loses position 1, so B \
+                   proposes it again for position 2.";
+    let name = "total-order-by-consensus";
+    golden::check(&format!("{name}.txt"), &trace.to_string());
+    golden::check(&format!("{name}.html"), &framed(name, &board::positions(&positions), caption));
 }

@@ -1,7 +1,7 @@
 //! What the lessons of chapter 6 say about Raft: the pictures of the safety argument, the limits of
 //! progress, and leader leases.
 
-use distsys::draw::logs::{Log, Step, steps};
+use distsys::draw::logs::{Log, Step, correct_steps};
 use distsys::layer::*;
 use distsys::lectures::raft::puzzle::logs;
 use distsys::lectures::raft::{Run, Word, elect, world, world_of};
@@ -70,7 +70,7 @@ fn step(run: &Run, expected: &[&str], says: &str) -> Step {
 }
 
 fn draw(name: &str, caption: &str, all: &[Step]) {
-    golden::check(&format!("{name}.html"), &steps(name, caption, all));
+    golden::check(&format!("{name}.html"), &correct_steps(name, caption, all));
 }
 
 /// Returns the run in which A has just won term 4 with the log a/1, c/3, and C has a/1, b/2.
@@ -113,13 +113,43 @@ fn recorded_a_leader_repairs_a_log() {
                 in place of b.";
     let repaired = step(&run, &["a1 | c3", "a1 |", "a1 | c3"], says);
 
+    let caption = "A backs up until the two logs agree, and overwrites the rest. The uncommitted \
+                   entry b is lost.";
+    draw("raft-repair", caption, &[rejected, repaired]);
+
+    // C resubmits b, which commits c.
     talk(&mut run, C, &[A]);
     heartbeat(&mut run, A, &[B, C]);
-    let says = "C was the sender of b, and our version resends such a message to the new leader. A appends b in term 4, and commits c together with it.";
-    let committed = step(&run, &["a1 c3 b4 |"; 3], says);
-    let caption = "A backs up until C's log matches its own, and overwrites the rest. Only the uncommitted entry at \
-                   index 1 is replaced.";
-    draw("raft-repair", caption, &[rejected, repaired, committed]);
+    step(&run, &["a1 c3 b4 |"; 3], "");
+}
+
+#[test]
+fn recorded_a_later_last_term_beats_a_longer_log() {
+    let mut run = Run::new(world(3, &[(A, "a1"), (C, "m1"), (C, "m3"), (C, "m4"), (A, "m2")]));
+    elect(&mut run, C, &[A, B]).unwrap();
+    talk(&mut run, C, &[A, B]);
+    append(&mut run, 0, A, &[C]);
+    (0..2).for_each(|_| heartbeat(&mut run, C, &[A, B]));
+    (1..4).for_each(|request| append(&mut run, request, C, &[]));
+    win(&mut run, A, &[B]);
+    append(&mut run, 4, A, &[B]);
+    run.apply_fault(Fault::Crash(A)).unwrap();
+    catch_up(&mut run, C);
+    elect(&mut run, C, &[B]).unwrap();
+    run.lose_all().unwrap();
+    assert_eq!(role(&run, C), "candidate");
+    let expected = ["a11 m22 |", "a11 | m22", "a11 | m11 m31 m41"];
+    let last_entries = vec![(1, Some(1)), (2, Some(3))];
+    let says =
+        "C's log is longer, but it ends in term 1 and B's in term 2. B refuses to vote for C.";
+    let refused = Step { marked: last_entries.clone(), ..step(&run, &expected, says) };
+
+    win(&mut run, B, &[C]);
+    let says = "For the same reason, C does vote for B. The new leader has m2.";
+    let elected = Step { marked: last_entries, ..step(&run, &expected, says) };
+    let caption =
+        "The terms of the two framed entries decide the election, so the committed m2 survives.";
+    draw("raft-up-to-date", caption, &[refused, elected]);
 }
 
 #[test]

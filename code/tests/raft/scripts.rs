@@ -1,8 +1,9 @@
 //! Scripts: runs in which every decision is given, and the resulting logs.
 
 use distsys::choices::Choices;
+use distsys::draw::annotations::Annotations;
 use distsys::draw::logs::{Log, figure as logs_figure};
-use distsys::draw::{Style, figure, terminal};
+use distsys::draw::{Style, terminal};
 use distsys::layer::{Context, Env, Layer, MILLIS, NodeId, Reading};
 use distsys::node::names::{A, B, C, D, E, F};
 use distsys::raft::course::{Entry, Packet, Raft, RaftState, RaftWrite, VoteResponse};
@@ -121,7 +122,10 @@ fn raft_survives_each_script_and_the_runs_are_pinned() {
                 });
             }
             let style = Style { only, ..scenario.style.clone() };
-            golden::check(&format!("{name}.html"), &figure(name, caption, &trace, &style));
+            golden::check(
+                &format!("{name}.html"),
+                &Annotations::new().figure(name, caption, &trace, &style),
+            );
         }
     }
 }

@@ -7,11 +7,13 @@ mod buffers;
 pub(crate) mod canvas;
 mod links;
 mod overlap;
+mod positions;
 mod roles;
 mod votes;
 
 pub use buffers::{Buffer, buffers};
 pub use links::links;
 pub use overlap::{QuorumSet, overlap};
+pub use positions::{Position, positions};
 pub use roles::roles;
 pub use votes::{Participant, Phase, votes};

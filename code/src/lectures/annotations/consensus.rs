@@ -1,7 +1,48 @@
 //! The annotations of chapter 6.
 
+use contract::node::names::{A, B, C};
 use figures::annotations::{Annotations, Events};
+use simulator::printed::Printed;
 
-pub(super) fn of(_id: &str, _run: &Events) -> Option<Annotations> {
-    None
+pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
+    match id {
+        "R6.1" => two_leaders(run),
+        "R6.2" => two_round_trips(run),
+        _ => None,
+    }
+}
+
+/// Shows only the two elections, and that the first leader carries on.
+fn two_leaders(run: &Events) -> Option<Annotations> {
+    let sends = run.sends();
+    let unheard = sends.on_link(A, B).containing("LogRequest").last();
+    let annotations = Annotations::new()
+        .omit(&sends.containing("Log").without(&unheard))
+        .omit(&sends.on_link(A, C))
+        .omit(&sends.on_link(B, A).containing("VoteRequest"))
+        .label(&unheard, "")
+        .instant(&unheard, &format!("still leader, term {}", term(&unheard)?));
+    Some(annotations)
+}
+
+/// Numbers the two round trips, and leaves out the heartbeats and the final acknowledgements.
+fn two_round_trips(run: &Events) -> Option<Annotations> {
+    let sends = run.sends();
+    let proposal = sends.containing("suffix: [Entry");
+    let term = term(&proposal)?;
+    let responses = sends.containing("LogResponse");
+    let annotations = Annotations::new()
+        .omit(&sends.containing("leader_commit: 0, suffix: []"))
+        .omit(&responses.containing("ack: 0"))
+        .omit(&responses.at(B).last())
+        .omit(&responses.at(C).last())
+        .label(&sends.containing("VoteRequest"), &format!("(1) elect me in term {term}?"))
+        .label(&proposal, &format!("(2) m next, in term {term}?"));
+    Some(annotations)
+}
+
+/// Returns the term in a packet.
+fn term(packet: &Events) -> Option<u64> {
+    let packet = Printed::parse(packet.value()?).ok()?;
+    packet.find_field("term")?.number()
 }

@@ -14,7 +14,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.1",
         title: "a leader cut off by a partition",
-        caption: "Node 1 is elected leader of term 1. Then a partition cuts it off, and the other nodes elect node 2 in term 2. Node 1 is unaware of this and continues to act as the leader of term 1, but no node responds.",
+        caption: "A partition cuts off node 1, and the other two nodes elect node 2. At the end there are two leaders, of terms 1 and 2.",
         play: || {
             let names = ["node 1", "node 2", "node 3"].map(String::from).to_vec();
             Played::new(roles(partitioned().text()), Style { names, ..in_words() })
@@ -23,7 +23,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.2",
         title: "two round trips for each decision",
-        caption: "The leader needs two round trips to a quorum: one to be elected in term 1, and one to have the message m accepted. It then delivers m, and tells its followers to do the same. The faint arrows are heartbeats, and the labels paraphrase Raft's messages.",
+        caption: "Round trip (1) elects the leader. It may deliver m only after round trip (2), in which a quorum confirms that its term is still current.",
         play: || Played::new(later(two_rounds().text(), BEGIN), asking()),
     },
 ];

@@ -1,6 +1,7 @@
 //! Exercise 18.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::Annotations;
 use distsys::draw::story::Flight;
 use distsys::lectures::raft::puzzle;
 use distsys::lectures::raft::shown::{only, roles};
@@ -32,11 +33,12 @@ fn recorded_the_logs_of_exercise_18_are_reached() {
     let caption = "This execution leads to the three logs. A cross marks a lost packet. Heartbeats and \
                    acknowledgements are not drawn.";
     let omit = |flight: &Flight| flight.id.from == flight.id.to || (style().quiet)(flight.packet);
-    golden::check_run(
+    golden::check_figure(
         "ex18-past",
         caption,
         &roles(past.trace().text()),
         &Style { omit, goes_on: true, ..style() },
+        &Annotations::new(),
     );
 }
 
@@ -61,7 +63,8 @@ fn recorded_the_repair_takes_three_requests() {
     assert_eq!((sent, delivered), (6, 2));
     let caption = "B is the leader in term 4. C rejects two requests, and each time B tries a shorter prefix. Then C \
                    accepts, and replaces m7 with m5 and m6.";
-    golden::check_run("ex18-repair", caption, &trace, &Style { quiet: |_| false, ..style() });
+    let style = Style { quiet: |_| false, ..style() };
+    golden::check_figure("ex18-repair", caption, &trace, &style, &Annotations::new());
 }
 
 #[test]

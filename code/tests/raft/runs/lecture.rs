@@ -1,8 +1,10 @@
 //! R6.1 and R6.2, and an election that never ends.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::Annotations;
 use distsys::draw::story::Flight;
 use distsys::layer::MILLIS;
+use distsys::lectures::CourseRun;
 use distsys::lectures::flp::{is_fair, keep_electing};
 use distsys::lectures::raft::elections::{in_words, partitioned_leader, two_rounds};
 use distsys::lectures::raft::shown::{later, roles};
@@ -32,6 +34,15 @@ fn recorded_r6_2_asks_a_quorum_twice() {
     assert_eq!(delivered.collect::<Vec<_>>(), [(A, 37), (B, 53), (C, 54)]);
 }
 
+#[test]
+fn the_figure_of_r6_2_numbers_two_round_trips_and_draws_no_heartbeat() {
+    let figure = CourseRun::named("R6.2").unwrap().figure();
+    let (picture, _) = figure.split_once("</svg>").unwrap();
+    let (_, drawn) = picture.split_once("</desc>").unwrap();
+    assert!(drawn.contains("(1) elect") && drawn.contains("(2) m next"));
+    assert!(!drawn.contains(">heartbeat"));
+}
+
 /// The adversary of `tests/consensus/flp.rs`, against Raft instead of a stub.
 #[test]
 fn no_election_ends_while_the_adversary_does_not_want_it() {
@@ -53,14 +64,12 @@ fn no_election_ends_while_the_adversary_does_not_want_it() {
 #[test]
 fn recorded_two_rounds_of_the_adversary_look_alike() {
     let (trace, _) = keep_electing(world(3, &[]), 2).unwrap();
-    let caption = "Two elections fail in a row. All three nodes become candidates before they hear from each other. Each of \
-                   them votes for itself, and so refuses to vote for the others. (These responses are not shown.) \
-                   When all packets \
-                   have arrived, all nodes are in the next term, and the same thing can happen again.";
+    let caption = "Two elections fail in the same way: all three nodes become candidates before they hear \
+                   from each other. Each has voted for itself, and refuses the others (not drawn).";
     let trace = later(roles(trace.text()), MILLIS);
     // The responses would triple the number of arrows.
     let omit =
         |flight: &Flight| flight.id.from == flight.id.to || flight.packet.contains("VoteResponse");
     let style = Style { omit, ..in_words() };
-    golden::check_run("flp", caption, &trace, &style);
+    golden::check_figure("flp", caption, &trace, &style, &Annotations::new());
 }

@@ -20,7 +20,8 @@ fn log(entries: &[(&str, u64)]) -> Vec<(String, u64)> {
 
 #[test]
 fn recorded_the_three_roles() {
-    let caption = "In Raft, the chair is called the leader.";
+    let caption = "A node becomes the leader only by winning an election, and any higher term makes it \
+                   a follower again.";
     golden::check("raft-roles.html", &framed("raft-roles", &board::roles(&[]), caption));
 }
 
@@ -36,10 +37,10 @@ fn recorded_three_messages_of_one_term() {
     }
     run.ask(2).unwrap();
     assert!(run.pass(A, B).unwrap());
-    let caption = "A is the leader in term 1. B has all of A's log, and C does not have m3 yet. The entries that a \
-                   node knows to be \
-                   committed are shaded and underlined. The number above a column is its index, and the number below a \
-                   message is its term.";
+    assert!(run.find(B, A, "ack: 3").is_some(), "B's acknowledgement of m3 is in flight");
+    assert_eq!(logs(&run)[0].commit_length, Some(2));
+    let caption = "Each entry shows its message and its term. A quorum has m3, but A has not \
+                   committed it, because B's acknowledgement is still in flight.";
     golden::check("raft-logs.html", &figure("raft-logs", caption, &logs(&run)));
 }
 
