@@ -20,14 +20,15 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.2",
         title: "a reply overtakes its question",
-        caption: "A says \"the moon is made of cheese\" (m1), and B replies \"no, it isn't\" (m2). C receives the reply first, \
-                  because m1 is delayed.",
+        caption: "A says \"the moon is made of cheese\" (m1), and B replies \"no, it isn't\" \
+                  (m2). C sees the reply first, because m1 is delayed.",
         play: || Played::new(moon().text(), Style::default()),
     },
     CourseRun {
         id: "R3.3",
         title: "the same run with physical timestamps",
-        caption: "The messages carry physical timestamps, and B's clock is 20 ms behind. B receives m1 before it sends m2, yet m2 gets the earlier timestamp, so C cannot restore the order by sorting.",
+        caption: "B sends m2 after receiving m1, but B's clock is 20 ms behind A's, so m2 gets \
+                  the earlier timestamp.",
         play: || {
             Played::new(
                 without_requests(&dated_moon().text()),
@@ -38,8 +39,9 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.4",
         title: "the happens-before relation",
-        caption: "To see which events happen after a given event, follow the lines downwards and the arrows forwards. From a, you can reach b, c, d and f. No path leads \
-                  from e to a, b, c or d, or from any of them to e.",
+        caption: "An event happens before every event that you can reach from it by following \
+                  the lines downwards and the arrows forwards. No such path connects e with a, \
+                  b, c or d.",
         play: || {
             Played::new(named(&events(false, Lamport::new()), &NAMES, |_| String::new()), bare())
         },
@@ -47,13 +49,15 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R3.5",
         title: "light cones",
-        caption: "Space runs from left to right, and time runs downwards. The slanted lines are the paths of light, and form a light cone below each event. Events a and b happen at the same time and far apart, so neither can influence the other, but both can influence c.",
+        caption: "The shaded cone below an event contains everything that its light can reach. \
+                  Neither a nor b can influence the other, but both can influence c.",
         play: light_cones,
     },
     CourseRun {
         id: "R4.1",
         title: "Lamport timestamps",
-        caption: "Each event is labelled with its Lamport timestamp, and each message carries the timestamp of its send event. Before c, B's counter is 0, but m1 carries 2, so c gets 3.",
+        caption: "Each message carries the Lamport timestamp of its send event. B's counter is 0 \
+                  when m1 arrives with 2, so c gets max(0, 2) + 1 = 3.",
         play: || {
             let text = |time: &u64| format!(" = {time}");
             Played::new(named(&events(true, Lamport::new()), &NAMES, text), stamped())
@@ -62,7 +66,9 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.2",
         title: "vector timestamps",
-        caption: "Each vector timestamp counts the events at A, B and C in the event's causal history. The timestamp of f counts two events at A, although A sent nothing to C, because m2 carried this count from B.",
+        caption: "Each vector counts the events at A, B and C in the event's causal history. \
+                  Event f counts two events at A, although A sent nothing to C, because m2 \
+                  carried this count from B.",
         play: || {
             let text = |time: &VectorTime| format!(" = {time}");
             Played::new(named(&events(true, Vector::new(3)), &NAMES, text), stamped())
@@ -73,11 +79,11 @@ pub(super) const RUNS: &[CourseRun] = &[
 /// Messages of the example: time in milliseconds, sender, receiver and content. m1 is A's statement
 /// and m2 is B's answer.
 const SAID: [(u64, NodeId, NodeId, &str); 4] =
-    [(0, A, C, "m1"), (1, A, B, "m1"), (15, B, C, "m2"), (16, B, A, "m2")];
+    [(0, A, C, "m1"), (0, A, B, "m1"), (6, B, C, "m2"), (6, B, A, "m2")];
 
 /// Returns the arrival times of these messages. The one from A to C is slow.
 fn late() -> Script {
-    arrivals(&[(A, C, 1, Some(25)), (A, B, 1, Some(12)), (B, C, 1, Some(20)), (B, A, 1, Some(21))])
+    arrivals(&[(A, C, 1, Some(25)), (A, B, 1, Some(4)), (B, C, 1, Some(12)), (B, A, 1, Some(13))])
 }
 
 /// Plays R3.2, without clocks.
@@ -89,7 +95,7 @@ pub fn moon() -> TraceOf<ReliableLink<&'static str>> {
 /// Plays R3.3, in which each message has a timestamp with the time of day, about ten o'clock.
 pub fn dated_moon() -> TraceOf<Timestamps<u64, &'static str>> {
     let mut world = WorldOf::new(0, vec![Wall::new(); 3]).with_script(late());
-    let ten = (10 * 3_600 * SECONDS) as i64;
+    let ten = (10 * 3_600 * SECONDS + 30 * MILLIS) as i64;
     for (node, behind) in [(A, 0), (B, 20 * MILLIS as i64), (C, 0)] {
         world.set_clock(node, LocalClock { offset: ten - behind, ..LocalClock::default() });
     }

@@ -13,10 +13,9 @@ use simulator::{Fate, Script, TraceOf, WorldOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R3.1",
     title: "an exchange with a time server",
-    caption: "The client waits 15 ms for the time server's response, of which the server spends 5 ms \
-              processing, so the \
-              two messages together took δ = 10 ms. The client assumes that the response took half of this time, and \
-              concludes that it is θ = 40 ms behind. Here the request and the response took the same amount of time, so the estimate is exact. (Timestamps are in seconds past 09:50.)",
+    caption: "The client reads t1 and t4 from its own clock, and the server reads t2 and t3 \
+                  from its clock (in seconds). Of the client's 15 ms wait, 5 ms are spent at the \
+                  server and the other 10 ms in the network.",
     play: exchange,
 }];
 

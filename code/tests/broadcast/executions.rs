@@ -1,6 +1,8 @@
 //! Exercise 15: every small execution, and the services that allow it.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
+use distsys::node::names::A;
 use distsys::service::hierarchy;
 use distsys::spec::broadcast_executions::{Execution, Which, each};
 use distsys::spec::broadcast_services::allowing;
@@ -120,7 +122,8 @@ fn recorded_the_smallest_executions_that_show_each_inclusion_to_be_strict_are_dr
             }
         });
         let trace = first.unwrap().picture().text();
-        golden::check_run(&format!("ex15-{number}"), caption, &trace, &Style::default());
+        let name = format!("ex15-{number}");
+        golden::check_figure(&name, caption, &trace, &Style::default(), &Annotations::new());
     }
 }
 
@@ -142,7 +145,10 @@ fn if_a_node_may_crash_fifo_total_is_causal_only_with_the_prefix_property() {
         }
     }
     assert_eq!((all, broken), (252, 6));
-    let caption = "B replies to m1 with m2, and then crashes. A delivers the reply before its own message m1. The run \
-                   nevertheless satisfies FIFO order, and no two nodes deliver both messages in different orders.";
-    golden::check_run("ex15-crash", caption, &first.unwrap().picture().text(), &Style::default());
+    let caption = "A delivers the reply m2 before its own message m1. No two nodes disagree about \
+                   the order, because B crashes before it delivers m2.";
+    let trace = first.unwrap().picture().text();
+    let early = Events::of(&trace).at(A).deliveries().containing("m2");
+    let annotations = Annotations::new().wrong(&early);
+    golden::check_figure("ex15-crash", caption, &trace, &Style::default(), &annotations);
 }

@@ -133,7 +133,9 @@ fn somebody_is_missed_as_often_as_the_theory_says() {
     plot = plot.dots("simulated", dots);
     if effort::usual() {
         golden::check("gossip.md", &table);
-        let caption = "The lines are computed exactly, and each circle represents 200 simulated runs. A slightly larger fan-out makes it much less likely that a node is missed. Packet loss has the same effect as a smaller fan-out.";
+        let caption = "A larger fan-out makes a miss much less likely, and packet loss acts like a \
+                       smaller fan-out. The lines are exact, and each circle represents 200 simulated \
+                       runs.";
         golden::check("gossip-plot.html", &plot.figure("gossip-plot", caption));
     }
 }
@@ -147,6 +149,12 @@ fn the_exact_chance_is_right_where_it_can_be_counted() {
     assert!(exact(5, 4, 0).abs() < 1e-12);
     // There is one other node, and the packet to it is lost half of the time.
     assert!((exact(2, 1, 50) - 0.5).abs() < 1e-12);
+}
+
+#[test]
+fn among_30_nodes_the_chance_of_missing_a_node_is_as_in_the_table_of_the_lesson() {
+    let per_cent = [3, 7].map(|fan_out| (per_mille(exact(30, fan_out, 0)) + 5) / 10);
+    assert_eq!(per_cent, [74, 1]);
 }
 
 #[test]

@@ -1,15 +1,16 @@
 //! The runs R4.3 to R4.9: their times, their deliveries, and the services that allow them.
 
-use distsys::broadcast::{Direct, Fifo, LamportOrder, NobodyCrashes};
+use distsys::broadcast::{Causal, Direct, Eager, Fifo, LamportOrder, NobodyCrashes};
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::{Layers, Style};
 use distsys::layer::{Layer, MILLIS, NodeId};
-use distsys::lectures::arrivals;
 use distsys::lectures::broadcasts::{self as drawn, Word};
+use distsys::lectures::{CourseRun, arrivals};
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Deliver};
 use distsys::sim::trace::Terms;
-use distsys::sim::{Network, Record, Trace, What, World};
+use distsys::sim::{Fault, Network, Record, Script, Trace, What, World};
 use distsys::spec::{causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
 use std::collections::BTreeSet;
 use tests::golden;
@@ -102,15 +103,18 @@ fn recorded_r4_4_is_allowed_by_causal_broadcast_and_by_no_total_order() {
     assert_eq!(
         deliveries(&trace),
         [
-            vec![(0, "m1"), (20, "m3"), (32, "m2")],
-            vec![(11, "m1"), (16, "m2"), (31, "m3")],
-            vec![(8, "m1"), (28, "m3"), (34, "m2")],
+            vec![(0, "m1"), (25, "m3"), (32, "m2")],
+            vec![(11, "m1"), (16, "m2"), (36, "m3")],
+            vec![(27, "m1"), (27, "m2"), (33, "m3")],
         ]
     );
     assert_eq!(allowed(&trace), ["FIFO", "causal"]);
-    // In the variant, C also delivers m2 before m3.
-    let other = drawn::causal_with(21);
-    assert_eq!(deliveries(&other)[2], [(8, "m1"), (21, "m2"), (28, "m3")]);
+    // C receives m2 first, and the figure shows that it holds m2 back.
+    assert!(Events::of(&trace.text()).at(C).receipts().value().unwrap().contains("m2"));
+    assert!(CourseRun::named("R4.4").unwrap().figure().contains("m2 held back</text>"));
+    // In the variant, C delivers m3 before m2.
+    let other = drawn::causal_with(34);
+    assert_eq!(deliveries(&other)[2], [(27, "m1"), (33, "m3"), (34, "m2")]);
     assert_eq!(allowed(&other), ["FIFO", "causal"]);
 }
 
@@ -221,5 +225,66 @@ fn recorded_acknowledgements_let_a_message_go_where_nobody_else_has_anything_to_
         _ => distsys::draw::label(text),
     };
     let style = Style { layers: Layers::Packets, label, ..Style::default() };
-    golden::check_run("lamport-order-idle", caption, &trace.text(), &style);
+    golden::check_figure("lamport-order-idle", caption, &trace.text(), &style, &Annotations::new());
+}
+
+#[test]
+fn recorded_eager_broadcast_survives_the_loss_and_the_crash_of_r4_7() {
+    let packets = arrivals(&[(A, C, 1, Some(8)), (A, B, 1, None), (C, B, 1, Some(18))]);
+    let script = Script { faults: Some(vec![(10 * MILLIS, Fault::Crash(A))]), ..packets };
+    let node = Eager::new(3).over(link::Retransmit::new(3));
+    let mut world = World::new(0, vec![node; 3]).with_network(Network::calm()).with_script(script);
+    world.request(A, Broadcast { msg: "m1" });
+    world.run_until(20 * MILLIS).unwrap();
+    let trace = world.trace();
+    assert_eq!(deliveries(&trace), [vec![(0, "m1")], vec![(18, "m1")], vec![(8, "m1")]]);
+    assert_eq!(reliable_broadcast::agreement(&trace), Ok(()));
+
+    let trace = trace.text();
+    let sends = Events::of(&trace).sends();
+    let rescue = sends.on_link(C, B);
+    let annotations = Annotations::new()
+        .omit(&sends.without(&sends.at(A)).without(&rescue))
+        .label(&rescue, "m1, forwarded");
+    let caption = "Again the packet to B is lost and A crashes, but C forwards m1, so B delivers \
+                   it too. The other forwarded packets are not shown.";
+    golden::check_figure("eager-sender-crashes", caption, &trace, &Style::default(), &annotations);
+}
+
+#[test]
+fn recorded_causal_broadcast_holds_a_cancellation_back_until_its_purchase_is_delivered() {
+    let reliable = NobodyCrashes::new().over(Direct::new(3).over(link::Direct::new()));
+    let script = arrivals(&[(A, B, 1, Some(4)), (B, C, 1, Some(12)), (A, C, 1, Some(30))]);
+    let nodes = vec![Causal::new(3).over(reliable); 3];
+    let mut world = World::new(0, nodes).with_network(Network::calm()).with_script(script);
+    world.request(A, Broadcast { msg: "buy" });
+    world.request_at(6 * MILLIS, B, Broadcast { msg: "cancel" });
+    world.run().unwrap();
+    assert_eq!(deliveries(&world.trace())[2], [(30, "buy"), (30, "cancel")]);
+
+    let trace = world.trace().text();
+    let run = Events::of(&trace);
+    let cancel = run.containing("cancel");
+    let (sent, arrives) = (cancel.on_link(B, C).sends(), cancel.at(C).receipts());
+    assert_eq!(arrives.time(), Some(12 * MILLIS));
+    let so_far = run.at(C).deliveries().during(..=12);
+    let delivered =
+        [A, B, C].map(|node| so_far.containing(&format!("from: {node}")).each().count());
+    assert_eq!((dependencies(&sent), delivered), ("[1, 0, 0]", [0, 0, 0]));
+    let annotations = Annotations::new()
+        .omit(&cancel.on_link(B, A))
+        .omit(&run.deliveries().at(A))
+        .omit(&cancel.deliveries().at(B))
+        .label(&run.at(A).sends(), &format!("buy, {}", dependencies(&run.at(A).sends())))
+        .label(&sent, &format!("cancel, {}", dependencies(&sent)))
+        .instant(&arrives, &format!("delivered = {delivered:?}"));
+    let caption = "The cancellation depends on one message from A, but C has delivered none when it \
+                   arrives. C holds it back (amber bar) until it has delivered the purchase.";
+    golden::check_figure("causal-holds-back", caption, &trace, &Style::default(), &annotations);
+}
+
+/// Returns the vector in a packet of causal broadcast, as the trace prints it.
+fn dependencies<'a>(send: &Events<'a>) -> &'a str {
+    let packet = send.value().unwrap();
+    &packet[packet.find('[').unwrap()..=packet.find(']').unwrap()]
 }

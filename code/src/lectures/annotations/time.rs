@@ -1,13 +1,21 @@
 //! The annotations of chapters 3 and 4.
 
-use contract::node::MILLIS;
-use contract::node::names::{A, B};
+use crate::causality::time_of_day;
+use contract::node::names::{A, B, C};
+use contract::node::{MILLIS, NodeId};
 use figures::annotations::{Annotations, Events};
 use simulator::printed::Printed;
 
 pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
     match id {
         "R3.1" => ntp(run),
+        "R3.2" => Some(early_reply(run)),
+        "R3.3" => early_timestamp(run),
+        "R3.4" | "R4.1" | "R4.2" | "R4.3" | "R4.7" => Some(Annotations::new()),
+        "R4.4" => Some(early_message_held_back(run)),
+        "R4.5" => Some(own_message_held_back(run, A, "m3")),
+        "R4.6" => Some(own_message_held_back(run, B, "m2")),
+        "R4.8" => Some(duplicates(run)),
         _ => None,
     }
 }
@@ -34,9 +42,67 @@ fn ntp(run: &Events) -> Option<Annotations> {
     Some(annotations)
 }
 
-/// Returns the time in a field of a packet, in milliseconds.
-fn millis(packet: &Events, field: &str) -> Option<u64> {
-    let packet = Printed::parse(packet.value()?).ok()?;
-    let nanos: u64 = packet.find_field(field)?.number()?;
+/// Shows each message as one statement, and marks the reply that C sees too early.
+fn early_reply(run: &Events) -> Annotations {
+    let (requests, deliveries) = (run.requests(), run.deliveries());
+    Annotations::new()
+        .label(&requests.at(A).nth(0), "says m1")
+        .label(&requests.at(B).nth(0), "replies m2")
+        .omit(&requests.at(A).last())
+        .omit(&requests.at(B).last())
+        .omit(&deliveries.without(&deliveries.at(C)))
+        .label(&deliveries.at(C).containing("m1"), "sees m1")
+        .label(&deliveries.at(C).containing("m2"), "sees m2")
+        .wrong(&deliveries.at(C).containing("m2"))
+}
+
+/// Shows one timestamp for each message, and marks that of the reply, which is the earlier.
+fn early_timestamp(run: &Events) -> Option<Annotations> {
+    let sent = run.deliveries().containing("Sent");
+    let (statement, reply) = (sent.at(A).nth(0), sent.at(B).nth(0));
+    let m1 = millis(&statement, "time")?;
+    let m2 = millis(&reply, "time")?;
+    let annotations = Annotations::new()
+        .omit(&run.deliveries().without(&statement).without(&reply))
+        .label(&run.sends().at(A), "m1")
+        .label(&run.sends().at(B), "m2")
+        .label(&statement, &format!("m1 at {}", time_of_day(m1 * MILLIS)))
+        .label(&reply, &format!("m2 at {}", time_of_day(m2 * MILLIS)))
+        .wrong(&reply);
+    Some(annotations)
+}
+
+/// Names the moment at which C buffers m2, and fades the packets that play no part in that.
+fn early_message_held_back(run: &Events) -> Annotations {
+    Annotations::new()
+        .instant(&run.at(C).containing("m2").receipts(), "m2 held back")
+        .fade(&run.sends().containing("m3"))
+        .fade(&run.sends().on_link(B, A))
+}
+
+/// Spans the time for which a node holds back its own message. The packets that nodes send to
+/// themselves serve only to script the order, and are left out.
+fn own_message_held_back(run: &Events, node: NodeId, message: &str) -> Annotations {
+    let own = run.at(node).containing(message);
+    Annotations::new().omit(&run.on_link(A, A)).omit(&run.on_link(B, B)).wait(
+        &own.requests(),
+        &own.deliveries(),
+        &format!("{message} held back"),
+    )
+}
+
+/// Names the receipts of the packets that B and C forward, which tell no node anything new.
+fn duplicates(run: &Events) -> Annotations {
+    let forwarded = run.receipts().without(&run.on_link(A, B)).without(&run.on_link(A, C));
+    let unlabelled = Annotations::new().label(&run.sends().without(&run.at(A)), "");
+    forwarded.each().fold(unlabelled, |marks, copy| marks.instant(&copy, "duplicate"))
+}
+
+/// Returns the time in a field of a packet or indication, in milliseconds.
+fn millis(event: &Events, field: &str) -> Option<u64> {
+    let text = event.value()?;
+    let value = Printed::parse(text).ok()?;
+    let time = value.find_field(field)?;
+    let nanos: u64 = time.number()?;
     Some(nanos / MILLIS)
 }

@@ -28,27 +28,29 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.3",
         title: "FIFO broadcast",
-        caption: "The network delays m1 on its way to C, so C delivers m2 first. FIFO broadcast allows this, because m1 and m2 come \
-                  from different nodes.",
+        caption: "Every node delivers A's m1 before A's m3. FIFO broadcast lets C deliver m2 \
+                  before the delayed m1, because they come from different nodes.",
         play: || played(&fifo()),
     },
     CourseRun {
         id: "R4.4",
         title: "causal broadcast",
-        caption: "With causal broadcast, every node delivers m1 first, because m2 and m3 were broadcast by nodes that had already delivered m1. Since m2 and m3 are concurrent, they may be delivered in either order.",
+        caption: "Again m2 reaches C before m1, but C holds m2 back until it has delivered m1. \
+                  Since m2 and m3 are concurrent, A and B may deliver them in different orders.",
         play: || played(&causal()),
     },
     CourseRun {
         id: "R4.5",
         title: "total order broadcast, one possible order",
-        caption: "With total order broadcast, all nodes deliver m1, then m2, then m3. A holds back its own message m3 until m2 has arrived.",
+        caption: "All nodes deliver m1, then m2, then m3. A holds back its own message m3 until \
+                  it has delivered m2.",
         play: || played(&total_order(M2_FIRST)),
     },
     CourseRun {
         id: "R4.6",
         title: "total order broadcast, another order",
-        caption: "The nodes broadcast the same messages, but now all of them deliver m3 before m2. This time, B holds \
-                  back its own message m2 until m3 has arrived.",
+        caption: "All nodes deliver m1, then m3, then m2. This time, B holds back its own \
+                  message m2.",
         play: || played(&total_order(M3_FIRST)),
     },
     CourseRun {
@@ -63,14 +65,16 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.8",
         title: "eager reliable broadcast",
-        caption: "With eager reliable broadcast, a node that receives m1 for the first time forwards it to the other two nodes. This takes six packets, of \
-                  which only two reach a node that does not yet have m1.",
+        caption: "Without faults, three nodes send six packets for one broadcast. Four of them \
+                  reach a node that already has m1.",
         play: || played(&eager()),
     },
     CourseRun {
         id: "R4.9",
         title: "gossip",
-        caption: "When one of the 30 nodes first receives the message, it forwards it to three others. A solid line leads to a node that does not have the message yet, and a dashed line to one that does. After five rounds, every node has the message.",
+        caption: "Each of 30 nodes forwards the message to three others, and in this run it \
+                  reaches them all in five rounds. A dashed line leads to a node that already \
+                  has the message.",
         play: gossip::play,
     },
 ];
@@ -112,19 +116,19 @@ pub fn fifo() -> TraceOf<FifoBroadcast<Word>> {
 
 /// Plays R4.4.
 pub fn causal() -> TraceOf<CausalBroadcast<Word>> {
-    causal_with(34)
+    causal_with(21)
 }
 
 /// Plays R4.4, with m2 arriving at C at the time `m2`, in milliseconds.
 pub fn causal_with(m2: u64) -> TraceOf<CausalBroadcast<Word>> {
-    const TIMES: Times = [(A, 0, "m1"), (B, 16, "m2"), (A, 20, "m3")];
+    const TIMES: Times = [(A, 0, "m1"), (B, 16, "m2"), (A, 25, "m3")];
     let script = arrivals(&[
-        (A, C, 1, Some(8)),
+        (A, C, 1, Some(27)),
         (A, B, 1, Some(11)),
         (B, A, 1, Some(32)),
         (B, C, 1, Some(m2)),
-        (A, C, 2, Some(28)),
-        (A, B, 2, Some(31)),
+        (A, C, 2, Some(33)),
+        (A, B, 2, Some(36)),
     ]);
     broadcasting(Causal::new(3).over(Unfailing::new(3)), &TIMES, script)
 }

@@ -1,6 +1,7 @@
 //! Figures of sections 3.3 and 4.1 other than the runs of the lectures.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::Annotations;
 use distsys::lectures::practice::drawn;
 use distsys::node::names::{A, B};
 use distsys::spec::causality::{Event, happens_before};
@@ -23,5 +24,6 @@ fn concurrent_is_not_transitive_and_this_is_the_smallest_execution_that_shows_it
     let trace = drawn(2, &events, |_| String::new()).unwrap();
     let caption =
         "Event a is concurrent with c, and c is concurrent with b, but a happens before b.";
-    golden::check_run("ex09-not-transitive", caption, &trace, &Style::default());
+    let (style, annotations) = (Style::default(), Annotations::new());
+    golden::check_figure("ex09-not-transitive", caption, &trace, &style, &annotations);
 }

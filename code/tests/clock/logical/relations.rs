@@ -4,6 +4,7 @@ use distsys::clock::logical::Timestamps;
 use distsys::clock::{Lamport, Vector, VectorTime};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{MILLIS, NodeId, Service, Time, Value};
+use distsys::lectures::CourseRun;
 use distsys::lectures::causality::{NAMES, dated_moon, events, moon, names};
 use distsys::lectures::cones::light;
 use distsys::sim::{TraceOf, What};
@@ -32,9 +33,9 @@ fn sendings<S: Service>(trace: &TraceOf<S>) -> Vec<(NodeId, NodeId, u64)> {
     sent.collect()
 }
 
-const SENT: [(NodeId, NodeId, u64); 4] = [(A, C, 0), (A, B, 1), (B, C, 15), (B, A, 16)];
+const SENT: [(NodeId, NodeId, u64); 4] = [(A, C, 0), (A, B, 0), (B, C, 6), (B, A, 6)];
 const RECEIVED: [(&str, NodeId, u64); 4] =
-    [("m1", B, 12), ("m2", C, 20), ("m2", A, 21), ("m1", C, 25)];
+    [("m1", B, 4), ("m2", C, 12), ("m2", A, 13), ("m1", C, 25)];
 
 #[test]
 fn recorded_r3_2_c_receives_the_reply_before_what_it_replies_to() {
@@ -57,6 +58,11 @@ fn recorded_r3_3_physical_timestamps_contradict_causality() {
         }
     }
     assert!(stamps["m2"].iter().max() < stamps["m1"].iter().min(), "t2 < t1: {stamps:?}");
+    assert!(stamps.values().all(|copies| copies[0] == copies[1]), "one timestamp for each message");
+    let picture = CourseRun::named("R3.3").unwrap().figure();
+    for label in ["m1 at 10:00:00.030</text>", "m2 at 10:00:00.016</text>"] {
+        assert_eq!(picture.matches(label).count(), 1, "{label}");
+    }
     let violation = consistent(&trace).unwrap_err();
     assert!(violation.explanation.contains("happened before"), "{}", violation.explanation);
     // Lamport timestamps in the same run are consistent: see R4.1.

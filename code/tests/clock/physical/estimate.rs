@@ -3,6 +3,7 @@
 use distsys::clock::filter::{Sample, combine};
 use distsys::clock::sync::TimeEstimates;
 use distsys::clock::{Estimate, Estimated, Exchange};
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::lectures::CourseRun;
 use distsys::lectures::clocks::{BEHIND, WORK, exchange_style, ntp_exchange};
 use distsys::node::names::{A, B};
@@ -32,22 +33,28 @@ fn recorded_r3_1_has_the_times_of_the_lecture_and_estimates_exactly() {
     assert_eq!(moments, [(A, 0), (B, 5 * MILLIS), (B, 10 * MILLIS), (A, 15 * MILLIS)]);
     assert_eq!((estimate.delay, estimate.skew), (10 * MILLIS, BEHIND as i64));
     let picture = CourseRun::named("R3.1").unwrap().figure();
-    for label in
-        ["t1 = 16.960", "t1, t2 = 17.005, t3 = 17.010", "t4 = 16.975: δ = 10 ms, θ = 40 ms"]
-    {
-        assert!(picture.contains(label), "{label}");
+    let instants = ["t1 = 16.960", "t2 = 17.005", "t3 = 17.010", "t4 = 16.975"];
+    for label in instants.into_iter().chain(["t4 − t1 = 15 ms", "t3 − t2 = 5 ms"]) {
+        assert!(picture.contains(&format!(">{label}</text>")), "{label}");
     }
 }
 
 #[test]
 fn an_exchange_whose_ways_differ_is_drawn_with_its_wrong_estimate() {
-    let trace = ntp_exchange(9 * MILLIS, MILLIS);
+    let (there, back) = (9 * MILLIS, MILLIS);
+    let trace = ntp_exchange(there, back);
     let (estimate, _) = estimated(&trace);
     assert_eq!((estimate.delay, estimate.skew), (10 * MILLIS, 44 * MILLIS as i64));
-    let caption = "The clocks and the delay δ are the same as before, but now the request takes 9 ms and the response 1 ms. \
-                   The client still assumes 5 ms for each. It concludes that it is 44 ms behind, although it is only 40 ms \
-                   behind.";
-    golden::check_run("ntp-asymmetric", caption, &trace.text(), &exchange_style());
+    let caption = "The client is still 40 ms behind, and δ is still 10 ms. It assumes that the \
+                   response took 5 ms instead of 1 ms, so its estimate is 4 ms too large.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let annotations = Annotations::new()
+        .label(&run.at(A).sends(), &format!("request: {} ms", there / MILLIS))
+        .label(&run.at(B).sends(), &format!("response: {} ms", back / MILLIS))
+        .label(&run.deliveries(), &format!("θ = {} ms", estimate.skew.unsigned_abs() / MILLIS))
+        .wrong(&run.deliveries());
+    golden::check_figure("ntp-asymmetric", caption, &trace, &exchange_style(), &annotations);
 }
 
 #[test]

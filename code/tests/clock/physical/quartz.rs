@@ -66,13 +66,12 @@ fn a_week_alone_is_half_a_minute_and_with_a_server_a_few_milliseconds() {
 
 #[test]
 fn recorded_the_pictures_of_clocks_over_days_are_as_on_the_page() {
-    let caption = "The lines show how far four clocks are ahead of true time over one week. The steeper the line, the \
-                   greater the \
-                   drift. One crystal is tuned for 25 °C, but the temperature swings between 5 °C and 45 °C every \
-                   day. The clock that queries a time server stays within a fifth of a second.";
+    let caption = "The steeper the line, the greater the drift: at 50 ppm, a clock gains 30 s in \
+                   a week. The same clock stays close to true time if it is synchronised every \
+                   hour.";
     golden::check("clock-week.html", &week().figure("clock-week", caption));
-    let caption = "All three clocks run 50 ppm fast. The clock that is 100 ms ahead is slewed, which takes about 200 \
-                   s. The clock that is 150 ms behind is stepped. Both query a time server every 64 s. The third \
-                   clock never synchronises, and is 45 ms ahead after a quarter of an hour.";
+    let caption = "Slewing removes a skew of 100 ms gradually, in about 200 s, whereas stepping \
+                   removes a skew of 150 ms in one jump. A clock that is never synchronised \
+                   drifts away.";
     golden::check("clock-corrections.html", &corrections().figure("clock-corrections", caption));
 }
