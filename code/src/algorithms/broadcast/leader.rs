@@ -47,7 +47,6 @@ use crate::service::{
 };
 use std::marker::PhantomData;
 
-// ANCHOR: ports
 ports! {
     /// A link to the leader, and a broadcast for the leader.
     pub LinkAndBroadcast<M> uses
@@ -55,7 +54,6 @@ ports! {
         Broadcast(Broadcast<(M, NodeId)>): FifoBroadcast<(M, NodeId)>;
     asks Ask, hears Hear
 }
-// ANCHOR_END: ports
 
 /// Total order by a leader: all nodes deliver messages in the leader's order.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

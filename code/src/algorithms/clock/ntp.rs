@@ -21,14 +21,11 @@
 /*
 ANCHOR: pseudocode
 initially
-    asked ← {}                    -- requests that await a response
-    samples ← {}
+    no state                      -- the response echoes t1
 
-function ask()                    -- the client calls this periodically
+periodically, at the client
     t1 ← time_of_day()
-    for each server in servers
-        add (server, t1) to asked
-        send Request(t1) to server
+    send Request(t1) to server
 
 on receiving Request(t1) from client
     t2 ← time_of_day()
@@ -36,15 +33,28 @@ on receiving Request(t1) from client
     send Answer(t1, t2, t3) to client
 
 on receiving Answer(t1, t2, t3) from server
-    if (server, t1) is in asked   -- ignore duplicate and stale responses
-        remove it from asked
-        t4 ← time_of_day()
-        delay ← (t4 − t1) − (t3 − t2)
-        skew ← t3 + delay / 2 − t4
-        add (server, skew, delay) to samples
+    t4 ← time_of_day()
+    delay ← (t4 − t1) − (t3 − t2)
+    skew ← t3 + delay / 2 − t4
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_rounds
+initially
+    asked ← {}                    -- requests that await a response
+    samples ← {}
+
+function ask()
+    t1 ← time_of_day()
+    for each server in servers
+        add (server, t1) to asked
+        send Request(t1) to server
+
+on receiving Answer(t1, t2, t3) from server
+    if (server, t1) is in asked   -- ignore duplicate and stale responses
+        remove it from asked
+        compute delay and skew as before
+        add (server, skew, delay) to samples
+
 on start, on recovery and on timeout of Poll, at a client
     if late answers would have let the last round succeed
         forget the rounds that have failed
