@@ -13,9 +13,8 @@ use simulator::{Fate, Script, TraceOf, WorldOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R3.1",
     title: "an exchange with a time server",
-    caption: "The client reads t1 and t4 from its own clock, and the server reads t2 and t3 \
-                  from its clock (in seconds). Of the client's 15 ms wait, 5 ms are spent at the \
-                  server and the other 10 ms in the network.",
+    caption: "The client waits 15 ms, of which 5 ms are spent at the server and the other 10 \
+                  ms in the network. The clock readings are in seconds.",
     play: exchange,
 }];
 
