@@ -26,14 +26,13 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R2.2a",
         title: "G2 lies",
-        caption: "The traitor is G2. G1 tells both of the other generals to attack, but G2 tells G3 that G1 ordered a retreat.",
+        caption: "G1 orders an attack, but the traitor G2 tells G3 that the order was to retreat.",
         play: || played(&second_lies(), 3),
     },
     CourseRun {
         id: "R2.2b",
         title: "G1 lies",
-        caption: "The traitor is G1, which tells G3 to attack and G2 to retreat. G2 reports its order truthfully, so G3 receives \
-                  the same two messages as before.",
+        caption: "The traitor G1 gives two different orders, and G2 reports truthfully. G3 hears the same as before.",
         play: || played(&first_lies(), 3),
     },
 ];

@@ -14,19 +14,19 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R1.1",
         title: "a request to a web server",
-        caption: "The client sends a request to a web server, and waits until the response arrives.",
+        caption: "The client sends a request and waits for the response. Time flows downwards, and the arrows slope because messages take time.",
         play: web_request,
     },
     CourseRun {
         id: "R1.2",
         title: "a payment",
-        caption: "The shop asks the payments service to charge £3.99 to a card, and the service confirms the charge.",
+        caption: "One function call at the shop is really two messages, and the card is charged on another node.",
         play: payment,
     },
     CourseRun {
         id: "R1.3",
         title: "inside a remote call",
-        caption: "The shop calls a function that runs on another node. The call looks local, but the RPC client and server turn it into two messages, m1 and m2.",
+        caption: "Each box is one node. The application and the real function see only local calls; the stubs exchange m1 and m2 over the network.",
         play: inside,
     },
 ];
@@ -193,7 +193,7 @@ fn inside() -> Played {
     let way = [(A, B, 2), (B, C, 12), (C, D, 14), (D, C, 16), (C, B, 26), (B, A, 28)];
     let script = arrivals(&way.map(|(from, to, at)| (from, to, 1, Some(at))));
     let trace = scripted(vec![Participant; 4], script, [(0, A, PaymentRequest::example())], 60);
-    let names = ["shop", "RPC client", "RPC server", "payment service"];
+    let names = ["application", "client stub", "server stub", "real function"];
     let names = names.map(String::from).to_vec();
     Played::new(trace.text(), Style { names, label: inside_label, ..style() })
 }

@@ -1,5 +1,6 @@
 //! The shop and the payments service: the data on the wire, and the effect of lost packets.
 
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::{Show, Style};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS};
@@ -79,6 +80,14 @@ fn label(text: &str) -> String {
     words.to_string()
 }
 
+/// Leaves out the simulated work, and names the shop's timeout and retry.
+fn retrying(run: &Events) -> Annotations {
+    Annotations::new()
+        .omit(&run.requests())
+        .omit(&run.at(B).timeouts())
+        .label(&run.at(A).timeouts(), "timeout: retry")
+}
+
 #[test]
 fn arguments_and_result_travel_as_json() {
     let trace = charge(stub().over(Rpc::new()), Script::default());
@@ -132,9 +141,17 @@ fn a_server_that_cannot_read_a_request_answers_so_and_does_nothing() {
 fn recorded_a_retry_charges_twice() {
     let trace = charge(stub().over(Rpc::new()), lost(&[packet(B, A, 1)]));
     assert_eq!(outcome(&trace), (2, vec![Ok(true)]));
-    let caption = "The response is lost. The shop sends its request again, and the service charges the card a \
-                   second time.";
-    golden::check_run("rpc-charged-twice", caption, &trace.text(), &style());
+    let caption = "The response is lost, so the shop retries, and the card is charged a second \
+                   time.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let second = run.at(B).deliveries().nth(1);
+    let marks = retrying(&run)
+        .label(&run.at(A).sends(), "charge £3.99")
+        .label(&run.at(B).sends(), "success")
+        .label(&second, "charges it again")
+        .wrong(&second);
+    golden::check_figure("rpc-charged-twice", caption, &trace, &style(), &marks);
 }
 
 #[test]
@@ -151,10 +168,15 @@ fn with_deduplication_a_retry_gets_the_first_answer() {
     let node = stub().over(Dedup::new(8).over(Rpc::new()));
     let trace = charge(node, lost(&[packet(B, A, 1)]));
     assert_eq!(outcome(&trace), (1, vec![Ok(true)]));
-    let caption = "The response is lost, so the shop retries the request. The server has stored the result of call 1, \
-                   and sends it \
-         again.";
-    golden::check_run("rpc-charged-once", caption, &trace.text(), &style());
+    let caption = "The retry carries the same ID, so the server finds its stored result and does \
+                   not charge the card again.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let stored = run.stores().containing("Done");
+    let marks = retrying(&run)
+        .record(&stored, &label(stored.value().unwrap()))
+        .instant(&run.at(B).receipts().last(), "duplicate");
+    golden::check_figure("rpc-charged-once", caption, &trace, &style(), &marks);
 }
 
 #[test]
@@ -168,11 +190,13 @@ fn recorded_after_a_crash_in_the_middle_of_the_work_nobody_knows() {
     };
     let trace = charge(node, script);
     assert_eq!(outcome(&trace), (1, vec![Err(Failure::Unknown)]));
-    let caption = "The server crashes after it has charged the card, but before it has stored the result. Its \
-                   deduplication table shows that call 1 has started, so it does not charge the card again, but it \
-                   cannot tell the shop whether the \
-                   card was charged.";
-    golden::check_run("rpc-nobody-knows", caption, &trace.text(), &style());
+    let caption = "The server crashes between charging the card and storing the result. Its table \
+                   says only that the call began, so it cannot tell whether the card was charged.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let stored = run.stores().containing("Started");
+    let marks = retrying(&run).record(&stored, &label(stored.value().unwrap()));
+    golden::check_figure("rpc-nobody-knows", caption, &trace, &style(), &marks);
 }
 
 /// A response for which no request is waiting changes nothing.

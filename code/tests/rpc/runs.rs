@@ -1,9 +1,14 @@
 //! The runs of the lectures: their times, senders and receivers.
 
-use distsys::layer::MILLIS;
+use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::names::{A, B, C, D};
+use distsys::layer::{Layer, MILLIS, Time};
 use distsys::lectures::CourseRun;
-use distsys::sim::What;
+use distsys::rpc::{Procedure, Rpc, Stub, Typed};
+use distsys::service::{Call, OpId};
+use distsys::sim::{Fault, Script, What, World};
+use tests::golden;
 
 /// Returns the sender and receiver of each packet, and the times in ms at which it was sent and
 /// received.
@@ -62,4 +67,55 @@ fn recorded_a_remote_call_is_two_messages_between_two_local_calls() {
         (A, "continues"),
     ];
     assert_eq!(who, steps);
+}
+
+#[test]
+fn the_figure_of_the_stubs_names_both_nodes() {
+    let figure = CourseRun::named("R1.3").unwrap().figure();
+    assert!(
+        ["online shop</text>", "payments service</text>"].iter().all(|name| figure.contains(name))
+    );
+}
+
+/// A server that shows the shop's catalogue.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Catalogue;
+
+impl Procedure for Catalogue {
+    type Args = ();
+    type Result = ();
+    fn takes(&self, (): &()) -> Time {
+        MILLIS
+    }
+    fn execute(&mut self, (): &()) {}
+}
+
+#[test]
+fn a_second_server_answers_when_the_first_has_crashed() {
+    let node = Stub::<Catalogue, Typed>::new(Catalogue).over(Rpc::new().with_tries(1));
+    let script = Script { faults: Some(vec![(MILLIS, Fault::Crash(A))]), ..Script::calm() };
+    let mut world = World::new(0, vec![node; 3]).with_script(script);
+    // The client makes one call at a time, so the second call waits for the first to time out.
+    for (number, to) in (0..).zip([A, C]) {
+        world.request_at(5 * MILLIS, B, Call { op: OpId { client: 0, number }, to, args: () });
+    }
+    world.run().unwrap();
+    let trace = world.trace().text();
+    let run = Events::of(&trace);
+    let (customer, results) = (run.at(B), run.at(B).deliveries());
+    assert!(results.nth(0).value().unwrap().contains("TimedOut"));
+    assert!(results.nth(1).value().unwrap().contains("Ok"));
+    let marks = Annotations::new()
+        .omit(&run.requests())
+        .omit(&run.deliveries())
+        .omit(&run.at(C).timeouts())
+        .label(&customer.sends(), "request")
+        .label(&run.at(C).sends(), "catalogue")
+        .label(&customer.timeouts(), "gives up")
+        .wait(&customer.sends().nth(0), &customer.timeouts(), "silence");
+    let names = ["server 1", "customer", "server 2"].map(String::from).to_vec();
+    let style = Style { names, quiet: |_| false, ..Style::default() };
+    let caption = "Server 1 crashes, but all that the customer notices is silence. The shop \
+                   survives this partial failure, because server 2 can answer instead.";
+    golden::check_figure("rpc-partial-failure", caption, &trace, &style, &marks);
 }

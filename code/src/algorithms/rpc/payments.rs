@@ -4,7 +4,6 @@ use crate::layer::*;
 use crate::rpc::Procedure;
 use serde::{Deserialize, Serialize};
 
-// ANCHOR: types
 /// The arguments of `process_payment`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct PaymentRequest {
@@ -46,7 +45,6 @@ pub struct PaymentStatus {
     /// The reason, if it was not.
     pub error: Option<String>,
 }
-// ANCHOR_END: types
 
 impl PaymentRequest {
     /// The payment of the lecture: £3.99 from the card 1234 5678 8765 4321.

@@ -23,11 +23,11 @@
 ANCHOR: pseudocode
 no state
 
-on request to call server with args           -- client stub
-    call server with marshal(args), using the layer below
+on request to call f(args) on server          -- client stub
+    send (the name of f, marshal(args)) to server
 
-on receiving a call with args from client     -- server stub
-    result ← execute(unmarshal(args))         -- the real function
+on receiving (name, args) from client         -- server stub
+    result ← execute(name, unmarshal(args))   -- the real function
     reply to client with marshal(result)
 
 on receiving the result of a call             -- client stub
@@ -41,7 +41,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
-// ANCHOR: format
 /// How values are written as bytes or text.
 pub trait Format<T>: Value {
     /// The form that is sent.
@@ -51,7 +50,6 @@ pub trait Format<T>: Value {
     /// Turns it into a value again, or says why that is impossible.
     fn unmarshal(wire: &Self::Wire) -> Result<T, String>;
 }
-// ANCHOR_END: format
 
 /// Sends values as they are, for runs in which their form does not matter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -109,7 +107,6 @@ where
     P: Procedure,
     F: Format<P::Args> + Format<P::Result>,
 {
-    // ANCHOR: begin
     /// The server begins to work on a call. The timer runs out when the work is done.
     fn begin(&mut self, caller: Caller, args: P::Args, ctx: &mut Context<Self>) {
         let takes = self.procedure.takes(&args);
@@ -117,7 +114,6 @@ where
         self.jobs.insert(self.last_job, (caller, args));
         ctx.set_timer(Work(self.last_job), takes..takes + 1);
     }
-    // ANCHOR_END: begin
 }
 
 /// How arguments travel.
