@@ -3,9 +3,12 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+mod ping;
+
 use distsys::check::{Bound, Explored, GlobalState, Packets};
 use distsys::detector::Heartbeats;
 use distsys::detector::heartbeat::Heartbeat;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, SECONDS, Time};
 use distsys::link::Direct;
@@ -43,6 +46,17 @@ fn said(trace: &Trace<Detector>) -> Vec<(u64, Suspicion)> {
     .collect()
 }
 
+/// Keeps only B's heartbeats and A's reactions to them.
+fn watching_b(run: &Events) -> Annotations {
+    Annotations::new().omit(&run.at(A).sends()).omit(&run.timeouts())
+}
+
+/// Spans the time between two of A's events, and names its length.
+fn silence(marks: Annotations, from: &Events, to: &Events) -> Annotations {
+    let millis = (to.time().unwrap() - from.time().unwrap()) / MILLIS;
+    marks.wait(from, to, &format!("silence: {millis} ms"))
+}
+
 // Scripts, with one situation each. The page shows the golden files.
 
 #[test]
@@ -52,8 +66,12 @@ fn failure_detector_suspects_a_node_that_has_crashed() {
     assert_eq!(said(&trace), [(2_610, Suspicion::Suspect(B))]);
     assert_eq!(failure_detector::strong_accuracy(&trace), Ok(()));
     assert_eq!(failure_detector::strong_completeness(&trace), Ok(()));
-    let caption = "B sends a heartbeat every second until it crashes. A suspects B when it has heard nothing for 1600 ms.";
-    golden::check_run("detector-crash", caption, &trace.text(), &style());
+    let caption = "B sends heartbeats until it crashes. A suspects B once the silence has lasted \
+                   as long as its timeout.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = silence(watching_b(&run), &run.at(A).receipts().last(), &run.deliveries());
+    golden::check_figure("detector-crash", caption, &trace, &style(), &marks);
 }
 
 #[test]
@@ -73,10 +91,14 @@ fn failure_detector_takes_a_false_suspicion_back_and_waits_longer_from_then_on()
     assert_eq!(said(&trace)[..2], expected);
     golden::pin(said(&trace), expected);
     assert!(failure_detector::strong_accuracy(&trace).is_err());
-    let caption = "B pauses, so its second heartbeat is late, and A falsely suspects B after 1200 ms. When the heartbeat \
-                   arrives, A withdraws the suspicion, and from then on waits for 1700 ms. When B is later silent for \
-                   the same length of time, A does not suspect it.";
-    golden::check_run("detector-false-suspicion", caption, &trace.text(), &style());
+    let caption = "B pauses twice. The first silence causes a false suspicion, so A increases its \
+                   timeout, and tolerates the second.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let (heard, suspicion) = (run.at(A).receipts(), run.at(A).deliveries().nth(0));
+    let first = silence(watching_b(&run), &heard.nth(0), &suspicion);
+    let marks = silence(first, &heard.nth(1), &heard.nth(2)).wrong(&suspicion);
+    golden::check_figure("detector-false-suspicion", caption, &trace, &style(), &marks);
 }
 
 /// Returns the number of false suspicions in each half minute of a two-minute run in which packets

@@ -1,5 +1,6 @@
 //! Several generals, some of them traitors.
 
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::generals::{Command, OralMessages, Plan, Report, rules};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, MILLIS, NodeId};
@@ -135,10 +136,16 @@ fn recorded_three_generals_do_not() {
     assert_eq!((runs.len(), failures.len()), (21, 4));
     let (order, lies) = failures[0].clone();
     let trace = play(oral(3, 1), 3, order, lies);
-    let caption = "The commander A tells both lieutenants to attack. B, the traitor, tells C that A ordered a retreat. C has heard each order once, and cannot know who is lying. Ties are resolved in favour of retreat, so C \
-                   retreats, although \
-                   the honest commander told it to attack.";
-    golden::check_run("byzantine-three", caption, &as_sent(trace).text(), &style());
+    let caption = "C hears attack from A and retreat from the traitor B. A tie counts as retreat, \
+                   so C disobeys an honest commander.";
+    let trace = as_sent(trace).text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new()
+        .omit(&run.timeouts())
+        .omit(&run.at(B).deliveries())
+        .fade(&run.at(C).sends())
+        .wrong(&run.at(C).deliveries());
+    golden::check_figure("byzantine-three", caption, &trace, &style(), &marks);
 }
 
 #[test]

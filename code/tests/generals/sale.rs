@@ -1,5 +1,6 @@
 //! A shop and a payments service.
 
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::generals::sale::{PAYMENTS, SHOP, Word};
 use distsys::generals::{Done, Order, Trade};
 use distsys::layer::MILLIS;
@@ -34,8 +35,14 @@ fn a_shop_asks_again_until_it_knows() {
     let answer = PacketId { from: PAYMENTS, to: SHOP, ordinal: 1, copy: 0 };
     let trace = order(false, [(answer, Fate::Lost)]);
     assert_eq!(done(&trace), [Done::Charged(1), Done::Dispatched(1)]);
-    let caption = "The response is lost, so the shop retries. The payments service has already charged the card, so it confirms the payment without charging it again.";
-    golden::check_run("sale-asks-again", caption, &trace.text(), &trade_style());
+    let caption = "The response is lost, so the shop retries. The service confirms the payment \
+                   without charging the card again.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new()
+        .label(&run.timeouts(), "retry")
+        .instant(&run.at(PAYMENTS).receipts().last(), "already paid");
+    golden::check_figure("sale-asks-again", caption, &trace, &trade_style(), &marks);
 }
 
 #[test]
@@ -51,13 +58,30 @@ fn a_charge_can_be_undone_even_if_it_comes_after_the_refund() {
         _ => None,
     });
     golden::pin(last, Some(Word::NotPaid(1)));
+    let caption = "The refund request overtakes a delayed charge request. The service has \
+                   recorded the refund, so it refuses the charge.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let (charges, arrivals) = (run.sends().containing("Charge"), run.at(PAYMENTS).receipts());
+    let marks = Annotations::new()
+        .omit(&charges.without(&charges.nth(0)))
+        .omit(&run.timeouts().without(&run.timeouts().last()))
+        .label(&run.timeouts().last(), "gives up")
+        .instant(&arrivals.nth(0), "records the refund")
+        .instant(&arrivals.nth(1), "refuses the charge");
+    golden::check_figure("sale-late-charge", caption, &trace, &trade_style(), &marks);
 }
 
 #[test]
 fn goods_that_are_sold_out_are_paid_back() {
     let trace = order(true, []);
     assert_eq!(done(&trace), [Done::Charged(1), Done::Refunded(1), Done::CalledOff(1)]);
-    let caption = "The payments service charges the card. Then the shop finds that the goods are sold out, so it asks for \
-                   a refund. The generals, by contrast, cannot undo an attack.";
-    golden::check_run("sale-refund", caption, &trace.text(), &trade_style());
+    let caption = "The goods are sold out, so the shop undoes the charge with a refund. The \
+                   generals cannot undo an attack.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new()
+        .label(&run.requests(), "order 1")
+        .instant(&run.at(SHOP).receipts().nth(0), "sold out");
+    golden::check_figure("sale-refund", caption, &trace, &trade_style(), &marks);
 }

@@ -1,6 +1,7 @@
 //! Two generals.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::generals::strategy::{Plans, Strategy, Tally, confirmations, search, senders, views};
 use distsys::generals::two::STEP;
 use distsys::generals::{Decide, FIRST, General, Plan, SECOND};
@@ -70,14 +71,6 @@ fn decisions(trace: &Trace<General>) -> Vec<(NodeId, Plan)> {
     decided.collect()
 }
 
-/// Returns the label of a timer, packet or decision.
-fn in_words(text: &str) -> String {
-    match text.strip_prefix("Message(").and_then(|rest| rest.strip_suffix(')')) {
-        Some(number) => format!("message {number} is due"),
-        None => (distsys::scenarios::generals::style().label)(text).replace("Dawn", "dawn"),
-    }
-}
-
 #[test]
 fn one_general_attacks_alone_when_the_last_confirmation_is_lost() {
     let strategy = confirmations(3);
@@ -88,10 +81,19 @@ fn one_general_attacks_alone_when_the_last_confirmation_is_lost() {
     assert_eq!(decisions(&trace), [(A, Plan::Attack), (B, Plan::Retreat)]);
     assert!(generals::agreement(&trace).is_err());
     let names = vec!["G1".to_string(), "G2".to_string()];
-    let style = Style { names, label: in_words, ..distsys::scenarios::generals::style() };
-    let caption = "G1 proposes, G2 agrees, and G1 confirms, but the confirmation is lost. G1 has received every \
-                   message it expects, so it attacks. G2 has not, so it does not attack.";
-    golden::check_run("two-generals-alone", caption, &trace.text(), &style);
+    let style = Style { names, ..distsys::scenarios::generals::style() };
+    let caption = "The confirmation is lost. G1 has received every message that it expects, but \
+                   G2 has not, so G1 attacks alone.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new()
+        .omit(&run.timeouts())
+        .label(&run.sends().nth(0), "propose")
+        .label(&run.sends().nth(1), "agree")
+        .label(&run.sends().nth(2), "confirm")
+        .line(run.deliveries().time().unwrap(), "dawn")
+        .wrong(&run.deliveries());
+    golden::check_figure("two-generals-alone", caption, &trace, &style, &marks);
 }
 
 // Checks: every strategy, in every run.

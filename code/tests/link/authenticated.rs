@@ -1,6 +1,7 @@
 //! Links, plain and authenticated, on a network that an adversary controls.
 
 use distsys::check::{Bounds, Envelope, Explorable, Explored, GlobalState, Report};
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::{Layers, Style};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, MILLIS, NodeId, Request, Service, Value};
@@ -11,9 +12,7 @@ use distsys::scenarios::links::Word;
 use distsys::service::{Deliver, FairLossLink, SendTo};
 use distsys::sim::adversary::{Adversary, InFlight};
 use distsys::sim::random::Draws;
-use distsys::sim::{
-    Fate, Forgery, Forging, Network, Node, PacketId, Rate, Script, Trace, What, World,
-};
+use distsys::sim::{Fate, Forgery, Forging, Network, Node, PacketId, Rate, Script, Trace, World};
 use distsys::spec::{fair_loss_link, fifo_link, reliable_link};
 use tests::golden;
 use tests::systems::{assert_proved, limited};
@@ -125,26 +124,32 @@ fn of_three_attacks_a_plain_link_withstands_none_and_an_authenticated_one_all() 
     let plain = attacked(Direct::new(), |word, _| more(word));
     let said = [(A, "pay C 1000"), (C, "pay C 10"), (A, "pay C 10"), (A, "pay C 10")];
     assert_eq!(received(&plain), said.map(|(node, word)| (node, word.to_string())));
-    let caption = "B accepts every message. The adversary changes 10 to 1000, makes the second message look as if C had \
-                   sent it, and replays the third message.";
-    let is_delivery = |&it: &usize| matches!(plain.records[it].what, What::Deliver { .. });
-    let deliveries: Vec<_> = (0..plain.records.len()).filter(is_delivery).collect();
-    // Only the third delivery is genuine.
-    let style = Style { marked: [0, 1, 3].map(|it| deliveries[it]).into(), ..Style::default() };
-    golden::check_run("adversary-plain", caption, &plain.text(), &style);
+    let caption = "The adversary changes 10 to 1000, forges the sender of the second message, and \
+                   replays the third. B accepts them all.";
+    let trace = plain.text();
+    let deliveries = Events::of(&trace).deliveries();
+    let genuine = deliveries.nth(2);
+    let marks = Annotations::new().wrong(&deliveries.without(&genuine));
+    golden::check_figure("adversary-plain", caption, &trace, &Style::default(), &marks);
 
     let more =
         |packet: &Sealed<Word>, _: &mut Draws| Sealed { msg: more(&packet.msg), ..packet.clone() };
     let sealed = attacked(sealed(), more);
     assert_eq!(received(&sealed), [(A, "pay C 10".to_string())]);
-    let caption = "B checks the MACs. The check fails for the modified message and for the one with the forged sender, and B \
-                   ignores the replay of message 3.";
+    let caption = "The same three attacks fail: B rejects two messages by their MACs, and the \
+                   replay by its sequence number.";
     let label = |text: &str| match text.strip_prefix("Sealed { number: ") {
         Some(rest) => format!("#{} {} + MAC", &rest[..1], rest.split('"').nth(1).unwrap()),
         None => (Style::default().label)(text),
     };
     let style = Style { layers: Layers::All, label, ..Style::default() };
-    golden::check_run("adversary-sealed", caption, &sealed.text(), &style);
+    let trace = sealed.text();
+    let arrivals = Events::of(&trace).receipts();
+    let marks = Annotations::new()
+        .instant(&arrivals.nth(0), "wrong MAC")
+        .instant(&arrivals.nth(1), "wrong MAC")
+        .instant(&arrivals.nth(3), "number already seen");
+    golden::check_figure("adversary-sealed", caption, &trace, &style, &marks);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Links: reliable, FIFO, and FIFO across crashes.
 
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::link::{Boundary, Direct, DurableFifo, Fifo, Retransmit};
@@ -40,14 +41,20 @@ where
     world.trace()
 }
 
+/// Leaves out the requests, whose labels repeat those of the arrows.
+fn without_requests(run: &Events) -> Annotations {
+    Annotations::new().omit(&run.requests())
+}
+
 #[test]
 fn recorded_messages_overtake_each_other_on_a_reliable_link() {
     let late = fates([(packet(A, B, 1), Fate::After(vec![20 * MILLIS]))]);
     let trace = a_to_b(Direct::new(), &["m1", "m2", "m3"], late);
     assert_eq!(trace.delivered(B), [(A, "m2"), (A, "m3"), (A, "m1")]);
-    let caption =
-        "A sends m1 first, but m1 takes longer than the other messages, so B delivers it last.";
-    golden::check_run("reliable-overtaken", caption, &trace.text(), &Style::default());
+    let caption = "A sends m1 first, but the later messages overtake it, so B delivers it last.";
+    let trace = trace.text();
+    let marks = Annotations::new();
+    golden::check_figure("reliable-overtaken", caption, &trace, &Style::default(), &marks);
 }
 
 #[test]
@@ -56,7 +63,9 @@ fn fifo_link_holds_back_what_comes_early() {
     let trace = a_to_b(Fifo::new(2).over(Direct::new()), &["m1", "m2", "m3"], late);
     assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2"), (A, "m3")]);
     let caption = "B buffers m2 and m3 until m1 arrives, and then delivers all three in order.";
-    golden::check_run("fifo-overtaken", caption, &trace.text(), &Style::default());
+    let trace = trace.text();
+    let marks = Annotations::new();
+    golden::check_figure("fifo-overtaken", caption, &trace, &Style::default(), &marks);
 }
 
 #[test]
@@ -77,9 +86,14 @@ fn reliable_link_sends_again_and_passes_on_once() {
     let lost = [(packet(A, B, 1), Fate::Lost), (packet(B, A, 1), Fate::Lost)];
     let trace = a_to_b(Retransmit::new(2), &["m1"], fates(lost));
     assert_eq!(trace.delivered(B), [(A, "m1")]);
-    let caption = "The network loses the message, and later its acknowledgement. The third copy is a duplicate: B \
-                   acknowledges it, but does not deliver it again.";
-    golden::check_run("reliable-lost-twice", caption, &trace.text(), &Style::default());
+    let caption = "A retransmits until an acknowledgement gets through. B acknowledges the \
+                   duplicate, but delivers m1 only once.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new()
+        .label(&run.timeouts(), "retransmit")
+        .instant(&run.at(B).receipts().last(), "duplicate: ignored");
+    golden::check_figure("reliable-lost-twice", caption, &trace, &Style::default(), &marks);
 }
 
 #[test]
@@ -88,9 +102,12 @@ fn fifo_over_retransmission_keeps_order_on_a_lossy_network() {
     let node = Fifo::new(2).over(Retransmit::new(2));
     let trace = a_to_b(node, &["m1", "m2", "m3"], lost);
     assert_eq!(trace.delivered(B), [(A, "m1"), (A, "m2"), (A, "m3")]);
-    let caption = "The network loses m1, and the reliable link retransmits it after 50 ms. Until it arrives, the FIFO \
-                   link buffers m2 and m3.";
-    golden::check_run("fifo-over-retransmit", caption, &trace.text(), &Style::default());
+    let caption = "The reliable link retransmits the lost m1. Until it arrives, the FIFO link \
+                   buffers m2 and m3.";
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let marks = Annotations::new().label(&run.timeouts(), "retransmit");
+    golden::check_figure("fifo-over-retransmit", caption, &trace, &Style::default(), &marks);
 }
 
 fn calm() -> FaultMenu {
@@ -110,6 +127,21 @@ fn crash_at_the_boundary(name: &str, done: u32) -> Report {
     run.with_script(script).report(&scenario).unwrap()
 }
 
+/// Keeps alfa's first arrival and the copy that arrives after the recovery, and what B does then.
+fn around_the_crash(run: &Events) -> Annotations {
+    let copies = run.at(A).sends().containing("alfa");
+    let others = run.sends().without(&copies.nth(0)).without(&copies.nth(2));
+    without_requests(run)
+        .omit(&others)
+        .omit(&run.timeouts())
+        .omit(&run.at(A).stores())
+        .omit(&run.during(RECOVERED_BY..))
+        .label(&run.at(B).stores().containing("Delivered").nth(0), "records the delivery")
+}
+
+/// The time in milliseconds by which B has handled alfa for the second time.
+const RECOVERED_BY: u64 = 115;
+
 fn delivered_words(report: &Report) -> Vec<&str> {
     let word = |record: &'_ Record<Text>| match &record.what {
         What::Deliver { indication } => Some(indication.clone()),
@@ -127,8 +159,13 @@ fn at_most_once_skips_what_a_crash_at_the_boundary_hits() {
     let report = crash_at_the_boundary("fifo-link-at-most-once", 1);
     golden::pin(delivered_words(&report), ["bravo"]);
     assert!(report.broken().is_none() && report.promised);
-    let caption = "With at-most-once delivery, B records alfa as delivered, but crashes before delivering it.";
-    golden::check_run("durable-at-most-once", caption, &report.trace, &Style::default());
+    let caption = "B records alfa as delivered, but crashes before delivering it. It then takes \
+                   the next copy for a duplicate.";
+    let trace = report.trace;
+    let run = Events::of(&trace);
+    let copy = run.at(B).receipts().containing("alfa").nth(1);
+    let marks = around_the_crash(&run).instant(&copy, "ignored");
+    golden::check_figure("durable-at-most-once", caption, &trace, &Style::default(), &marks);
 }
 
 #[test]
@@ -136,8 +173,12 @@ fn at_least_once_repeats_what_a_crash_at_the_boundary_hits() {
     let report = crash_at_the_boundary("fifo-link-at-least-once", 1);
     golden::pin(delivered_words(&report), ["alfa", "alfa", "bravo"]);
     assert!(report.broken().is_none() && report.promised);
-    let caption = "With at-least-once delivery, B delivers alfa, crashes before recording the delivery, and delivers it again.";
-    golden::check_run("durable-at-least-once", caption, &report.trace, &Style::default());
+    let caption = "B delivers alfa, but crashes before recording the delivery. It then delivers \
+                   the next copy too.";
+    let trace = report.trace;
+    let run = Events::of(&trace);
+    let marks = around_the_crash(&run).wrong(&run.deliveries().containing("alfa").nth(1));
+    golden::check_figure("durable-at-least-once", caption, &trace, &Style::default(), &marks);
 }
 
 #[test]
