@@ -11,7 +11,7 @@ use simulator::{Fault, Script, TraceOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R7.1",
     title: "two-phase commit",
-    caption: "The client executes T1 on A and B, and then asks the coordinator to commit it. In phase 1, the coordinator asks A and B to prepare, and both vote yes. In phase 2, it sends them its decision.",
+    caption: "A and B each store their writes before they vote yes. The coordinator stores its decision before it sends it.",
     play: || Played::new(two_phase().text(), drawn()),
 }];
 

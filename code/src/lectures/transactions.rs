@@ -9,8 +9,8 @@ use contract::layer::{Layer, MICROS, MILLIS, NodeId, SECONDS, Time};
 use contract::node::Reading;
 use contract::node::names::{A, B};
 use contract::service::{Invoke, OpId, Transactions, Tx};
+use figures::Plot;
 use figures::plot::Axis;
-use figures::{Plot, Style};
 use scenarios::transactions::style;
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::{Delay, Network, TraceOf, What, WorldOf};
@@ -19,23 +19,19 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.5",
         title: "a causal dependency via a user",
-        caption: "A user sees the result of T1 at A, and therefore starts T2 at B. The user passes on no timestamp, and B has counted fewer events, so T2 gets the smaller one.",
+        caption: "The user starts T2 after seeing the result of T1, but passes on no timestamp. T2 gets the smaller one.",
         play: crate::via_a_user::play,
     },
     CourseRun {
         id: "R8.6",
         title: "commit wait",
-        caption: "Each amber bar is a node's uncertainty interval, which contains the true time. At A, T1 takes the latest possible time, t = 16, as its timestamp, and waits until 16 is certainly in the past. T2 starts later \
-                  at B, and gets t = 24.",
-        play: || {
-            let clocks = WAITING.to_vec();
-            Played::new(waits().text(), Style { clocks, ..style() })
-        },
+        caption: "T1 waits (amber) until true time has passed its timestamp (dashed). Any transaction that starts afterwards, such as T2, gets a greater timestamp.",
+        play: || Played::new(waits().text(), style()),
     },
     CourseRun {
         id: "R8.7",
         title: "how a clock's uncertainty grows",
-        caption: "The node queries a time server every 30 seconds. In between, its uncertainty grows, because it assumes a drift of up to 200 ppm. This clock drifts by only 60 ppm, so the actual error stays below the bound.",
+        caption: "The bound grows by the assumed drift of 200 ppm, and drops at each synchronisation. This clock drifts by only 60 ppm, so its actual error stays below the bound.",
         play: || {
             let trace = sawtooth();
             let picture = Some(uncertainty(&trace).inline("R8.7-plot"));

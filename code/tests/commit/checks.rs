@@ -6,13 +6,15 @@ use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes, SeqNo};
 use distsys::check::{Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::commit::{FaultTolerantCommit, TwoPhaseCommit};
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::story::{End, Flight};
-use distsys::layer::{Layer, NodeId, Service, Value};
+use distsys::layer::{Layer, MILLIS, NodeId, Service, Value};
+use distsys::lectures::arrivals;
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::scenarios::commit;
 use distsys::service::*;
-use distsys::sim::What;
+use distsys::sim::{Network, Text, Trace, What, World};
 use distsys::spec::atomic_commit;
 use distsys::stack::Stack;
 use std::collections::BTreeMap;
@@ -90,9 +92,10 @@ type Ordered<V> = Stack<
 /// The services below fault-tolerant commit.
 type Lines<K, V> = Beside<link::Direct<K>, Beside<Ordered<V>, Doubts>>;
 
-/// Returns nodes that do not crash and run fault-tolerant commit. A orders the votes.
+/// Returns nodes that do not crash and run fault-tolerant commit. `leader` orders the votes.
 fn fault_tolerant<U, K, V, P>(
     n: u32,
+    leader: NodeId,
     upper: fn() -> U,
     doubts: &Doubts,
 ) -> Vec<Stack<U, Lines<K, V>>>
@@ -106,7 +109,7 @@ where
     let told = || NobodyCrashes::new().over(Direct::new(n).over(link::Direct::new()));
     let ordered = || {
         let link = link::Fifo::new(n).over(link::Direct::new());
-        Leader::new(A).over(Beside::new(link, Fifo::new(n).over(told())))
+        Leader::new(leader).over(Beside::new(link, Fifo::new(n).over(told())))
     };
     let lines = || Beside::new(link::Direct::new(), Beside::new(ordered(), doubts.clone()));
     (0..n).map(|_| upper().over(lines())).collect()
@@ -134,7 +137,7 @@ mod literal {
 fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() {
     let system = |n, doubts: &Doubts| {
         let nodes =
-            fault_tolerant::<_, ft::Packet, ft::Vote, _>(n, FaultTolerantCommit::new, doubts);
+            fault_tolerant::<_, ft::Packet, ft::Vote, _>(n, A, FaultTolerantCommit::new, doubts);
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
@@ -161,7 +164,7 @@ fn fault_tolerant_commit_agrees_whoever_is_suspected_and_whatever_comes_first() 
 fn recorded_votes_that_are_dropped_before_the_prepare_are_found_missing() {
     let system = |n, doubts: &Doubts| {
         let new = literal::FaultTolerantCommit::new;
-        let nodes = fault_tolerant::<_, literal::Packet, literal::Vote, _>(n, new, doubts);
+        let nodes = fault_tolerant::<_, literal::Packet, literal::Vote, _>(n, A, new, doubts);
         let mut system = committing(nodes, 0);
         system.packets = Packets::Reliable;
         system.recovery = false;
@@ -182,5 +185,58 @@ fn recorded_votes_that_are_dropped_before_the_prepare_are_found_missing() {
     // Omits the packets that have not arrived by the end.
     let omit = |flight: &Flight| flight.end == End::Open;
     let style = Style { omit, ..commit::style(&[]) };
-    golden::check_run("commit-early-votes", caption, &trace.text(), &style);
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let early = run.at(C).receipts().containing("Vote");
+    let annotations = Annotations::new()
+        .omit(&run.requests())
+        .omit(&run.containing("Work"))
+        .omit(&run.on_link(A, A))
+        .instant(&early.nth(0), "ignores A's yes")
+        .instant(&early.nth(1), "ignores B's yes")
+        .wrong(&run.deliveries().containing("Ended"));
+    golden::check_figure("commit-early-votes", caption, &trace, &style, &annotations);
+}
+
+/// Plays a transaction at A and C in which C wrongly suspects A. B only orders the votes, and A's
+/// own vote reaches it at this time in milliseconds.
+fn race(arrival: u64) -> Trace<Text> {
+    let doubts = Doubts { by: C, whom: Some(A), after: 35 * MILLIS };
+    let nodes =
+        fault_tolerant::<_, ft::Packet, ft::Vote, _>(3, B, FaultTolerantCommit::new, &doubts);
+    let script = arrivals(&[(A, B, 1, Some(arrival))]);
+    let mut world = World::new(0, nodes).with_network(Network::calm()).with_script(script);
+    let work = [A, C].map(|node| (node, vec![Write { key: 'x', value: 1 }])).into();
+    world.request_at(0, A, CommitRequest::Begin(Transaction(1), work));
+    world.request_at(MILLIS, A, CommitRequest::Commit(Transaction(1)));
+    world.run().unwrap();
+    world.trace().text()
+}
+
+#[test]
+fn recorded_the_first_of_two_votes_in_one_name_decides_at_both_participants() {
+    let (yes_first, no_first) = (race(40), race(60));
+    for (trace, outcome) in [(&yes_first, "Ended(T1, Commit)"), (&no_first, "Ended(T1, Abort)")] {
+        assert_eq!(Events::of(trace).deliveries().containing(outcome).indexes().len(), 2);
+    }
+    let run = Events::of(&no_first);
+    let (yes, no) = (run.containing("of: A, yes: true"), run.containing("of: A, yes: false"));
+    let undisputed = run.containing("of: C");
+    let annotations = Annotations::new()
+        .omit(&run.requests())
+        .omit(&run.containing("Work"))
+        .omit(&run.containing("Prepare"))
+        .omit(&run.deliveries().containing("Ready"))
+        .omit(&run.timeouts())
+        .fade(&undisputed)
+        .label(&undisputed.at(C).sends(), "C: yes")
+        .label(&yes.sends(), "A: yes")
+        .label(&no.sends(), "A: no")
+        .instant(&yes.at(A).sends(), "votes yes")
+        .instant(&no.at(C).sends(), "suspects A")
+        .instant(&yes.at(A).receipts(), "ignores it")
+        .instant(&yes.at(C).receipts(), "ignores it");
+    let caption = "A's yes is slow, so C votes no on A's behalf. Both nodes deliver the no first, so both abort.";
+    let style = commit::style(&["A", "broadcast", "C"]);
+    golden::check_figure("commit-race", caption, &no_first, &style, &annotations);
 }

@@ -1,6 +1,7 @@
 //! The coordinator crashes at every possible point. The table lists the nodes in doubt while it is
 //! down, and the outcome after its recovery.
 
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::node::names::B;
 use distsys::node::{NodeId, SECONDS};
 use distsys::scenarios::{Report, Run, Scenario};
@@ -144,7 +145,15 @@ fn recorded_a_participant_in_doubt_stays_so_as_long_as_the_coordinator_is_away()
     assert_eq!(atomic_commit::agreement(&gone), Ok(()));
     let back = two_phase_with(&[(55, Fault::Crash(B)), (300, Fault::Recover(B))]);
     assert_eq!(atomic_commit::termination(&back), Ok(()));
-    let caption = "The coordinator crashes before the votes arrive. A and B have voted yes, so they can only wait. At \
-                   300 ms, the coordinator recovers, finds no decision on its disk, and aborts T1.";
-    golden::check_run("commit-in-doubt", caption, &back.text(), &drawn());
+    let caption = "A and B have voted yes, so they stay in doubt for as long as the coordinator is down. It \
+                   recovers, finds no decision on its disk, and aborts T1.";
+    let trace = back.text();
+    let run = Events::of(&trace);
+    let annotations = Annotations::new()
+        .omit(&run.requests())
+        .omit(&run.containing("Work"))
+        .omit(&run.containing("Ack"))
+        .omit(&run.deliveries().containing("Ready"))
+        .label(&run.sends().containing("Vote"), "yes");
+    golden::check_figure("commit-in-doubt", caption, &trace, &drawn(), &annotations);
 }

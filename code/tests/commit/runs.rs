@@ -60,3 +60,11 @@ fn only_what_is_committed_is_written() {
     world.run_until(1_000 * MILLIS).unwrap();
     assert_eq!(world.node(C).unwrap().data(), &[('a', 7)].into());
 }
+
+#[test]
+fn recorded_r7_1_shows_the_phases_and_what_is_stored() {
+    let figure = distsys::lectures::CourseRun::named("R7.1").unwrap().figure();
+    for text in ["phase 1", "phase 2", "on disk: x = 1", "on disk: commit"] {
+        assert!(figure.contains(text), "{text}");
+    }
+}

@@ -3,17 +3,23 @@
 use distsys::broadcast::Causal;
 use distsys::crdt::Text;
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::{Layer, MILLIS};
 use distsys::lectures::arrivals;
 use distsys::lectures::shared_data::{ByIndex, Sequenced, Unfailing, shared_label};
 use distsys::node::names::{A, B};
 use distsys::service::{Edit, SharedText};
 use distsys::sim::{Network, Node, What, World};
-use distsys::transform::ServerOrder;
+use distsys::transform::{Operation, ServerOrder, transform};
 use tests::golden;
 
-/// Draws the run of two such nodes, and returns their final texts.
-fn draw(name: &str, caption: &str, node: impl Node<Implements = SharedText>) -> [String; 2] {
+/// Draws the run of two such nodes with the annotations of `annotate`, and returns their final texts.
+fn draw(
+    name: &str,
+    caption: &str,
+    node: impl Node<Implements = SharedText>,
+    annotate: impl Fn(&Events) -> Annotations,
+) -> [String; 2] {
     let script = arrivals(&[
         (A, A, 1, Some(10)),
         (A, B, 1, Some(40)),
@@ -25,7 +31,8 @@ fn draw(name: &str, caption: &str, node: impl Node<Implements = SharedText>) -> 
     world.request_at(13 * MILLIS, B, Edit::Insert { index: 3, value: 's' });
     world.run().unwrap();
     let style = Style { label: shared_label, width: 34, ..Style::default() };
-    golden::check_run(name, caption, &world.trace().text(), &style);
+    let trace = world.trace().text();
+    golden::check_figure(name, caption, &trace, &style, &annotate(&Events::of(&trace)));
 
     let mut texts = [String::new(), String::new()];
     for record in world.trace().records {
@@ -36,23 +43,47 @@ fn draw(name: &str, caption: &str, node: impl Node<Implements = SharedText>) -> 
     texts
 }
 
+/// Shows the state with which both nodes start.
+fn starting_with(run: &Events, state: &str) -> Annotations {
+    Annotations::new().record(&run.at(A).nth(0), state).record(&run.at(B).nth(0), state)
+}
+
 #[test]
 fn recorded_plain_indexes_diverge() {
-    let caption = "Both nodes start with \"art\". When B's edit reaches A, index 3 is no longer the end of the text.";
+    let caption = "When B's edit reaches A, index 3 is no longer the end of the text.";
     let node = ByIndex::holding("art").over(Unfailing::new(2));
-    assert_eq!(draw("art-by-index", caption, node), ["carst", "carts"]);
+    let annotate =
+        |run: &Events| starting_with(run, "\"art\"").wrong(&run.at(A).deliveries().last());
+    assert_eq!(draw("art-by-index", caption, node, annotate), ["carst", "carts"]);
 }
 
 #[test]
 fn recorded_transformation_converges() {
     let caption = "A moves the incoming s from index 3 to 4, so both nodes end up with \"carts\".";
     let node = ServerOrder::holding(2, "art").over(Sequenced);
-    assert_eq!(draw("art-transformed", caption, node), ["carts"; 2]);
+    let (c, s) = (Operation::Insert(0, 'c', A), Operation::Insert(3, 's', B));
+    let transformed = |incoming, own| match transform(incoming, own) {
+        Operation::Insert(index, value, _) => format!("T gives: insert {value} at {index}"),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(transformed(s, c), "T gives: insert s at 4");
+    let annotate = |run: &Events| {
+        starting_with(run, "\"art\"")
+            .omit(&run.on_link(A, A))
+            .omit(&run.on_link(B, B))
+            .instant(&run.on_link(B, A).receipts(), &transformed(s, c))
+            .instant(&run.on_link(A, B).receipts(), &transformed(c, s))
+    };
+    assert_eq!(draw("art-transformed", caption, node, annotate), ["carts"; 2]);
 }
 
 #[test]
 fn recorded_positions_converge() {
     let caption = "The messages carry positions, which mean the same on both nodes, so neither edit has to be adjusted.";
     let node = Text::holding("art").over(Causal::new(2).over(Unfailing::new(2)));
-    assert_eq!(draw("art-positions", caption, node), ["carts"; 2]);
+    let letters = node.upper.chars().filter(|(_, value)| value.is_alphabetic());
+    let placed: Vec<_> =
+        letters.map(|(position, value)| format!("{value} {}", position[0].0)).collect();
+    let annotate = |run: &Events| starting_with(run, &placed.join(", "));
+    assert_eq!(draw("art-positions", caption, node, annotate), ["carts"; 2]);
 }

@@ -5,6 +5,7 @@ use distsys::broadcast::{Causal, Direct, NobodyCrashes};
 use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::Text;
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::lectures::arrivals;
 use distsys::lectures::shared_data::shared_label;
@@ -55,8 +56,14 @@ fn finally<N: Node + Layer<Implements = SharedText>>(trace: &Trace<N>, node: Nod
     shown.next().unwrap_or_default()
 }
 
-fn style() -> Style {
-    Style { label: shared_label, width: 34, ..Style::default() }
+/// Draws a run in which these nodes end up with a wrong text.
+fn draw<N: Node>(name: &str, caption: &str, trace: &Trace<N>, wrong: &[NodeId]) {
+    let trace = trace.text();
+    let shown = Events::of(&trace).deliveries();
+    let mark = |marks: Annotations, &node| marks.wrong(&shown.at(node).last());
+    let annotations = wrong.iter().fold(Annotations::new(), mark);
+    let style = Style { label: shared_label, width: 34, ..Style::default() };
+    golden::check_figure(name, caption, &trace, &style, &annotations);
 }
 
 /// A inserts x, deletes it and inserts y; B deletes x.
@@ -78,9 +85,9 @@ fn recorded_an_identifier_that_is_used_again_makes_two_texts_of_one() {
     let trace = playing(literal::Text::new().over(causal!()), &USED_AGAIN, &script);
     assert_eq!([A, B].map(|node| finally(&trace, node)), ["", "y"]);
     assert!(shared_text::convergence(&trace).is_err());
-    let caption = "A deletes x and inserts y, which gets the identifier that x had. B has deleted x, too. This \
-                   deletion arrives at A after y was inserted, and removes y. At B, y arrives last and stays.";
-    golden::check_run("text-identifier-used-again", caption, &trace.text(), &style());
+    let caption = "The y gets the identifier that x had, so B's deletion of x removes the y at A. At B, the y \
+                   arrives last and stays.";
+    draw("text-identifier-used-again", caption, &trace, &[A]);
     let repaired = playing(Text::new().over(causal!()), &USED_AGAIN, &script);
     assert_eq!([A, B].map(|node| finally(&repaired, node)), ["y", "y"]);
 }
@@ -103,9 +110,9 @@ fn recorded_between_two_equal_positions_one_delete_removes_two_characters() {
     assert_eq!([A, B].map(|node| finally(&trace, node)), ["b", "b"]);
     let why = shared_text::own_edits(&trace).unwrap_err().explanation;
     assert!(why.contains("which should give \"xb\", but it shows \"b\""), "{why}");
-    let caption = "The characters a and b have the same position, 0.5. A inserts x between them, so x also gets position 0.5, and \
-                   the same identifier as a. When B deletes a, x disappears with it.";
-    golden::check_run("text-equal-positions", caption, &trace.text(), &style());
+    let caption = "Both a and b are at 0.5, so the x between them gets the same identifier as a. \
+                   When B deletes a, x disappears with it.";
+    draw("text-equal-positions", caption, &trace, &[A, B]);
     let repaired = playing(Text::new().over(causal!()), &requests, &script);
     assert_eq!([A, B].map(|node| finally(&repaired, node)), ["xb", "xb"]);
     assert_eq!(shared_text::own_edits(&repaired), Ok(()));

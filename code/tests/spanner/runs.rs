@@ -54,3 +54,11 @@ fn recorded_r8_7_goes_up_to_7_ms_and_down_to_1() {
     let expected = [expected.concat(), tooth(75).into(), vec![(90, 4)]].concat();
     assert_eq!(told, expected);
 }
+
+#[test]
+fn recorded_r8_6_shows_the_wait_and_the_timestamp_within_it() {
+    let figure = distsys::lectures::CourseRun::named("R8.6").unwrap().figure();
+    for text in ["T1 takes 16", "8 ms", "true time 16", "T2 takes 24"] {
+        assert!(figure.contains(text), "{text}");
+    }
+}

@@ -1,6 +1,7 @@
 //! Three concurrent edits, for which transformation needs a total order because it lacks TP2.
 
 use distsys::broadcast::{Causal, Direct, Fifo, LamportOrder, NobodyCrashes};
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::{Style, shared_label};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::*;
@@ -77,10 +78,18 @@ fn recorded_over_causal_broadcast_the_texts_diverge() {
     let (trace, texts) = play(ServerOrder::holding(3, "x").over(causal));
     assert_eq!(texts, ["ca", "ac", "ca"]);
     assert!(shared_text::convergence(&trace).is_err());
-    let caption = "All nodes start with \"x\", and the three edits are concurrent. B deletes x first, so both insertions \
-                   move to index 0, and the node names put a before c. A and C see the insertions on different sides of x.";
+    let caption = "A and B start with \"x\", and apply the same three edits in different orders. B deletes x \
+                   first, so the insertions tie, and it puts a before c.";
     let style = Style { label: shared_label, width: 34, ..Style::default() };
-    golden::check_run("transformation-three-edits", caption, &trace.text(), &style);
+    let trace = trace.text();
+    let run = Events::of(&trace);
+    let shown_at_c = run.at(C).deliveries();
+    let annotations = Annotations::new()
+        .omit(&run.on_link(A, C))
+        .omit(&run.on_link(B, C))
+        .omit(&shown_at_c.without(&shown_at_c.nth(0)))
+        .wrong(&run.at(B).deliveries().last());
+    golden::check_figure("transformation-three-edits", caption, &trace, &style, &annotations);
 }
 
 #[test]

@@ -238,6 +238,7 @@ pub(crate) const TEXT: Template = Template {
             "neighbours",
             "Return the positions before and at that place of the text. The marks at the start and the end count, too.",
         ),
+        ("new_tag", "Return a name for an insertion that no other insertion has."),
         (
             "between",
             "Choose a position between these two that no other node can choose. If there is no room between their fractions, there is room below the first.",

@@ -36,45 +36,51 @@ initially
     replicas ← {}                -- replicas[tx]: its participants
     commit_votes[tx] ← {} for every tx   -- whose first vote was yes
     decided ← {}
-    suspected ← {}
 
-on request to commit tx          -- at the client, after sending the work
-    nodes ← the participants of tx
+on request to commit tx with participants nodes     -- at the client
     send Prepare(tx, nodes) to each of nodes
 
-on receiving Work(tx, writes), if tx is not in replicas
-    lock its keys as in two-phase commit   -- unprepared locks expire
-
 on receiving Prepare(tx, nodes)
-    on_prepare(tx, nodes)
-
-function on_prepare(tx, nodes)
-    if tx is not in replicas
-        replicas[tx] ← nodes
-        vote(tx, me, whether tx can commit here)
-        for each node in both nodes and suspected
-            vote(tx, node, false)
-
-function vote(tx, voter, yes)    -- voter: whose vote it counts as
-    broadcast Vote(tx, replicas[tx], voter, yes) by total order broadcast
+    replicas[tx] ← nodes
+    vote(tx, me, whether tx can commit here)
 
 on suspecting node
-    add node to suspected        -- removed if the suspicion is withdrawn
     for each tx not in decided with node in replicas[tx]
         vote(tx, node, false)    -- on its behalf
 
-on delivering Vote(tx, nodes, voter, yes) by total order broadcast
-    if me is not in nodes
-        return
-    on_prepare(tx, nodes)        -- the vote may overtake the Prepare
-    if tx is not in decided, and voter is not in commit_votes[tx]
+function vote(tx, voter, yes)    -- voter: whose vote it counts as
+    broadcast Vote(tx, voter, yes) by total order broadcast
+
+on delivering Vote(tx, voter, yes) by total order broadcast
+    is_first ← voter is in replicas[tx], but not in commit_votes[tx]
+    if is_first, and tx is not in decided
         if yes
             add voter to commit_votes[tx]
-            if commit_votes[tx] = nodes
+            if commit_votes[tx] = replicas[tx]
                 add tx to decided, and commit it
         else
             add tx to decided, and abort it
 ANCHOR_END: pseudocode
+
+ANCHOR: pseudocode_early
+initially
+    suspected ← {}
+
+function on_prepare(tx, nodes)   -- for every Prepare that arrives
+    if tx is not in replicas
+        handle Prepare(tx, nodes) as above
+        for each node in both nodes and suspected
+            vote(tx, node, false)
+
+function on_suspect(node)        -- for every suspicion
+    add node to suspected        -- removed if the suspicion is withdrawn
+    handle the suspicion as above
+
+function on_vote(tx, nodes, voter, yes)   -- nodes: the voter's replicas[tx]
+    if me is in nodes
+        on_prepare(tx, nodes)    -- the vote may overtake the Prepare
+        handle Vote(tx, voter, yes) as above
+ANCHOR_END: pseudocode_early
 */
 
 use crate::beside::ports;
@@ -84,7 +90,6 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-// ANCHOR: ports
 ports! {
     /// Links for the client, a total order for the votes, and a failure detector.
     pub LinkOrderDetector uses
@@ -115,7 +120,6 @@ pub struct Vote {
     /// Yes or no.
     pub yes: bool,
 }
-// ANCHOR_END: ports
 
 /// Two-phase commit in which every participant counts the votes, all in the same order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -140,53 +144,34 @@ impl FaultTolerantCommit {
         FaultTolerantCommit::default()
     }
 
-    // ANCHOR: prepare
-    /// Votes on a transaction when this node first hears of it.
-    fn on_prepare(
-        &mut self,
-        tx: Transaction,
-        replicas: &BTreeSet<NodeId>,
-        ctx: &mut Context<Self>,
-    ) {
-        if self.replicas.contains_key(&tx) {
-            return;
-        }
+    // ANCHOR: handlers
+    /// Casts this node's own vote.
+    fn prepare(&mut self, tx: Transaction, replicas: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
         self.replicas.insert(tx, replicas.clone());
         let yes = self.workspace.can_commit(tx);
         if yes {
             ctx.indicate(CommitEvent::Ready(tx));
         }
         self.vote(tx, ctx.me, yes, ctx);
-        for &node in self.suspected.intersection(replicas) {
-            self.vote(tx, node, false, ctx);
-        }
     }
 
-    fn vote(&self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
-        ctx.broadcast(Vote { tx, replicas: self.replicas[&tx].clone(), of: voter, yes });
-    }
-    // ANCHOR_END: prepare
-
-    // ANCHOR: suspect
     /// Votes no on behalf of a suspected node, in each undecided transaction that it takes part in.
-    fn on_suspect(&mut self, node: NodeId, ctx: &mut Context<Self>) {
-        self.suspected.insert(node);
+    fn suspect(&mut self, node: NodeId, ctx: &mut Context<Self>) {
         for (&tx, replicas) in &self.replicas {
             if replicas.contains(&node) && !self.decided.contains(&tx) {
                 self.vote(tx, node, false, ctx);
             }
         }
     }
-    // ANCHOR_END: suspect
 
-    // ANCHOR: vote
+    /// Sends a vote in the name of `voter` by total order broadcast.
+    fn vote(&self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
+        ctx.broadcast(Vote { tx, replicas: self.replicas[&tx].clone(), of: voter, yes });
+    }
+
     /// Counts a vote that the broadcast delivers, if it is the first vote of its participant.
-    fn on_vote(&mut self, vote: Vote, ctx: &mut Context<Self>) {
+    fn count(&mut self, vote: Vote, ctx: &mut Context<Self>) {
         let Vote { tx, replicas, of: voter, yes } = vote;
-        if !replicas.contains(&ctx.me) {
-            return;
-        }
-        self.on_prepare(tx, &replicas, ctx);
         let commit_votes = self.commit_votes.entry(tx).or_default();
         let is_first = replicas.contains(&voter) && !commit_votes.contains(&voter);
         if !is_first || self.decided.contains(&tx) {
@@ -201,16 +186,47 @@ impl FaultTolerantCommit {
             self.end(tx, Outcome::Abort, ctx);
         }
     }
-    // ANCHOR_END: vote
 
-    // ANCHOR: end
     /// Ends the transaction at this node, and releases its locks.
     fn end(&mut self, tx: Transaction, outcome: Outcome, ctx: &mut Context<Self>) {
         self.decided.insert(tx);
         self.workspace.release(tx);
         ctx.indicate(CommitEvent::Ended(tx, outcome));
     }
-    // ANCHOR_END: end
+    // ANCHOR_END: handlers
+
+    // ANCHOR: early
+    /// Prepares a transaction when this node first hears of it, and acts on earlier suspicions.
+    fn on_prepare(
+        &mut self,
+        tx: Transaction,
+        replicas: &BTreeSet<NodeId>,
+        ctx: &mut Context<Self>,
+    ) {
+        if self.replicas.contains_key(&tx) {
+            return;
+        }
+        self.prepare(tx, replicas, ctx);
+        for &node in self.suspected.intersection(replicas) {
+            self.vote(tx, node, false, ctx);
+        }
+    }
+
+    /// Acts on a suspicion, and remembers it for transactions that this node hears of later.
+    fn on_suspect(&mut self, node: NodeId, ctx: &mut Context<Self>) {
+        self.suspected.insert(node);
+        self.suspect(node, ctx);
+    }
+
+    /// Counts a vote at a participant, which prepares first if the vote has overtaken the request.
+    fn on_vote(&mut self, vote: Vote, ctx: &mut Context<Self>) {
+        if !vote.replicas.contains(&ctx.me) {
+            return;
+        }
+        self.on_prepare(vote.tx, &vote.replicas, ctx);
+        self.count(vote, ctx);
+    }
+    // ANCHOR_END: early
 }
 
 impl Layer for FaultTolerantCommit {

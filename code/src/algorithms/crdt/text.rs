@@ -27,21 +27,20 @@
 /*
 ANCHOR: pseudocode
 initially
-    chars ← {(0, ⊢), (1, ⊣)}      -- pairs (position, value), kept sorted
-    inserted ← 0                  -- how many characters I have inserted
+    -- pairs (position, value), sorted by position: (number, node)
+    chars ← {((0, none), ⊢), ((1, none), ⊣)}
 
 on request to read
     return the values in chars, in order, without the marks ⊢ and ⊣
 
 on request to insert value at index
-    before ← chars[index].position        -- chars[0] is the mark ⊢
-    after ← chars[index + 1].position
-    position ← between(before, after, (me, inserted))
-    inserted ← inserted + 1
+    before ← the number of chars[index]   -- chars[0] is the mark ⊢
+    after ← the number of chars[index + 1]
+    position ← ((before + after) / 2, me)
     broadcast Insert(position, value) by causal broadcast
 
 on request to delete the character at index
-    broadcast Delete(chars[index + 1].position) by causal broadcast
+    broadcast Delete(the position of chars[index + 1]) by causal broadcast
 
 on delivering Insert(position, value) by causal broadcast
     add (position, value) to chars
@@ -51,6 +50,13 @@ on delivering Delete(position) by causal broadcast
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_between
+initially
+    inserted ← 0                  -- how many characters I have inserted
+
+function new_tag()                -- takes the place of the node's name
+    inserted ← inserted + 1
+    return (me, inserted − 1)
+
 -- A position is a list of steps (fraction, tag), compared step by step.
 -- The marks have one step each, and a prefix of a position sorts first.
 function between(before, after, new)
@@ -114,7 +120,7 @@ impl Text {
         let mut holding = Text::new();
         for (index, value) in text.chars().enumerate() {
             if let Some([before, after]) = holding.neighbours(index as u64) {
-                holding.chars.insert((between(before, after, None), value));
+                holding.chars.insert((between(&before, &after, None), value));
             }
         }
         holding
@@ -139,19 +145,18 @@ impl Layer for Text {
     // ANCHOR: request
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         match edit {
-            // The new character gets a position between those of its two neighbours.
+            // The new character goes halfway between its neighbours, and its tag names this node.
             Edit::Insert { index, value } => {
                 let Some([before, after]) = self.neighbours(index) else { return };
-                let new = Some((ctx.me, self.inserted));
-                let position = between(before, after, new);
-                self.inserted += 1;
+                let tag = self.new_tag(ctx.me);
+                let position = between(&before, &after, tag);
                 ctx.broadcast(TextChange::Insert(position, value));
             }
             // A deletion names the position of the character.
             Edit::Delete { index } => {
                 let Some([_, position]) = self.neighbours(index) else { return };
-                if *position != [(Fraction::one(), None)] {
-                    ctx.broadcast(TextChange::Delete(position.clone()));
+                if position != [(Fraction::one(), None)] {
+                    ctx.broadcast(TextChange::Delete(position));
                 }
             }
         }
@@ -179,11 +184,20 @@ impl Layer for Text {
 
 impl Text {
     /// Returns the positions of the two characters (or marks) around the place `index`.
-    fn neighbours(&self, index: u64) -> Option<[&Position; 2]> {
+    fn neighbours(&self, index: u64) -> Option<[Position; 2]> {
         let mut from_there = self.chars.iter().skip(usize::try_from(index).ok()?);
         let (before, after) = (from_there.next()?, from_there.next()?);
-        Some([&before.0, &after.0])
+        Some([before.0.clone(), after.0.clone()])
     }
+
+    // ANCHOR: tag
+    /// Returns a tag that no other insertion has: this node's name and its count of insertions.
+    fn new_tag(&mut self, me: NodeId) -> Inserted {
+        let tag = Some((me, self.inserted));
+        self.inserted += 1;
+        tag
+    }
+    // ANCHOR_END: tag
 }
 
 // ANCHOR: between

@@ -32,31 +32,45 @@
 /*
 ANCHOR: pseudocode
 initially
-    last ← 0              -- the greatest timestamp used at this node
-    queue ← []            -- updates that are waiting for the node's lock
-    committing ← none     -- the update that holds the lock
-    parked ← []           -- snapshot reads that are waiting for it
+    committing ← none     -- the update that is in its commit wait
 
-on request to update(reads, writes)   -- aborts unless all keys are mine
-    append (reads, writes) to queue
+when an update holds its locks and is ready to commit
+    (earliest, latest) ← now()              -- TrueTime
+    committing ← (update, latest)           -- latest is its timestamp
+    start timer Waited for latest − earliest
+
+on timeout of Waited
+    (update, at) ← committing
+    write(at, the writes of update)         -- they become visible
+    tell the client that update has committed
+    committing ← none, and release the locks
+ANCHOR_END: pseudocode
+
+ANCHOR: pseudocode_details
+initially
+    queue ← []            -- updates that are waiting for the node's lock
+    last ← 0              -- the greatest timestamp used at this node
+    parked ← []           -- snapshot reads that are waiting for a commit
+
+on request to update      -- aborts unless all its keys are mine
+    append the update to queue
     prepare()
 
 function prepare()
     if committing = none and queue is not empty
-        remove the first (reads, writes) from queue
-        (earliest, latest) ← now()                -- TrueTime
-        last ← max(latest, last + 1)              -- the timestamp
-        committing ← (last, writes, read(last, reads))
-        start timer Waited for (last + 1 − earliest) × 1.001
+        remove the first update from queue: it is ready to commit
 
-on timeout of Waited
-    (at, writes, values) ← committing
-    write(at, writes)
-    committing ← none
-    return Committed(at, values) to the client
+function take_timestamp(latest)
+    last ← max(latest, last + 1)
+    return last
+
+function wait_out(width)  -- width: the timestamp − earliest
+    start timer Waited for (width + 1) × 1.001
+
+function release_lock()
     empty parked, and handle each Read that was in it again
     prepare()
-ANCHOR_END: pseudocode
+ANCHOR_END: pseudocode_details
 
 ANCHOR: pseudocode_snapshot
 initially
@@ -154,32 +168,55 @@ impl CommitWait {
     }
 
     // ANCHOR: update
-    /// The next update gets the lock and a timestamp, and waits until the timestamp is past.
+    /// Gives a timestamp to the update that holds the lock, and waits until that time has passed.
+    fn start_commit_wait(&mut self, update: Update, ctx: &mut Context<Self>) {
+        let Reading { earliest, latest, .. } = ctx.clock();
+        let at = self.take_timestamp(latest);
+        let read = self.versions.read(at, update.reads.clone());
+        self.committing = Some((update, at, read));
+        Self::wait_out(at - earliest, ctx);
+    }
+
+    /// Commits the update when the wait is over: its writes become visible.
+    fn commit(&mut self, ctx: &mut Context<Self>) {
+        let Some((update, at, read)) = self.committing.take() else { return };
+        self.versions.write(at, &update.writes);
+        ctx.indicate(Return { op: update.op, result: TxResult::Committed { at, read } });
+        self.release_lock(ctx);
+    }
+    // ANCHOR_END: update
+
+    // ANCHOR: details
+    /// Gives the lock to the next update, if it is free.
     fn prepare(&mut self, ctx: &mut Context<Self>) {
         if self.committing.is_some() {
             return;
         }
         let Some(update) = self.queue.pop_front() else { return };
-        let Reading { earliest, latest, .. } = ctx.clock();
+        self.start_commit_wait(update, ctx);
+    }
+
+    /// Returns `latest`, or the next unused timestamp if this node has already got that far.
+    fn take_timestamp(&mut self, latest: Time) -> Time {
         self.last = latest.max(self.last + 1);
-        let read = self.versions.read(self.last, update.reads.clone());
-        self.committing = Some((update, self.last, read));
-        let wait = self.last + 1 - earliest;
+        self.last
+    }
+
+    /// Sets the timer for a tick more than `width`, with a margin for a clock that runs fast.
+    fn wait_out(width: Time, ctx: &mut Context<Self>) {
+        let wait = width + 1;
         let wait = wait + wait / 1_000;
         ctx.set_timer(Waited, wait..wait + 1);
     }
 
-    /// The update commits: its writes become visible, and it releases the lock.
-    fn commit(&mut self, ctx: &mut Context<Self>) {
-        let Some((update, at, read)) = self.committing.take() else { return };
-        self.versions.write(at, &update.writes);
-        ctx.indicate(Return { op: update.op, result: TxResult::Committed { at, read } });
+    /// Lets the reads and the next update proceed that have waited for a commit.
+    fn release_lock(&mut self, ctx: &mut Context<Self>) {
         for (reader, question) in std::mem::take(&mut self.parked) {
             self.on_read(reader, question, ctx);
         }
         self.prepare(ctx);
     }
-    // ANCHOR_END: update
+    // ANCHOR_END: details
 
     // ANCHOR: snapshot
     /// A client asks for a snapshot, of the present if it names no other time.

@@ -23,7 +23,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.1",
         title: "two changes to one calendar entry",
-        caption: "While A and B cannot reach each other, A changes the title of a calendar entry and B changes its time. Once the messages have arrived, both nodes have both changes.",
+        caption: "A changes the title while B changes the time. Both nodes end up with both changes.",
         play: || played(&calendar()),
     },
     CourseRun {

@@ -145,12 +145,10 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "commit/fault_tolerant.rs" of "fault-tolerant-commit" {
         "ft-early-votes-dropped" breaks "atomic_commit::agreement": "a participant drops votes that are delivered before the prepare, as the lecture's pseudocode does",
-            - "        self.on_prepare(tx, &replicas, ctx);
-        let commit_votes"
-            + "        if !self.replicas.contains_key(&tx) {
+            - "        self.on_prepare(vote.tx, &vote.replicas, ctx);"
+            + "        if !self.replicas.contains_key(&vote.tx) {
             return;
-        }
-        let commit_votes";
+        }";
         "ft-suspicion-acted-on" breaks "atomic_commit::agreement": "a node aborts as soon as it suspects a participant, instead of voting no on its behalf",
             - "        for (&tx, replicas) in &self.replicas {
             if replicas.contains(&node) && !self.decided.contains(&tx) {

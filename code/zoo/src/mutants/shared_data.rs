@@ -88,7 +88,7 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "crdt/text.rs" of "text" {
         "text-identifier-used-again" breaks "shared_text::convergence": "a node does not count its insertions, so it can give two characters the same identifier",
-            - "                self.inserted += 1;"
+            - "        self.inserted += 1;"
             + "";
         "text-equal-positions" breaks "shared_text::own_edits": "a character that is inserted between two equal positions gets that position, too",
             - "    if p1 == p2 {
@@ -99,8 +99,7 @@ const MUTANTS: &[Mutant] = mutants! {
 "
             + "";
         "text-as-in-the-lecture" breaks "shared_text::own_edits": "a character is identified by its position and its node alone, as in the lecture",
-            - "                let new = Some((ctx.me, self.inserted));
-                let position = between(before, after, new);"
+            - "                let position = between(&before, &after, tag);"
             + "                let middle = Fraction::halfway(&before[0].0, &after[0].0);
                 let position = vec![(middle, Some((ctx.me, 0)))];";
         "text-no-names" breaks "shared_text::convergence": "a character is identified by its position alone, so of two characters at one position only the first is kept",

@@ -26,18 +26,17 @@ const PLACES: &[Place] = &[
 const MUTANTS: &[Mutant] = mutants! {
     in "spanner/commit_wait.rs" of "commit-wait" {
         "commit-no-wait" breaks "transactions::external_consistency": "a transaction commits at once, without waiting until its timestamp is in the past",
-            - "        ctx.set_timer(Waited, wait..wait + 1);"
-            + "        let _ = wait;
-        self.commit(ctx);";
+            - "        Self::wait_out(at - earliest, ctx);"
+            + "        self.commit(ctx);";
         "commit-half-the-wait" breaks "transactions::external_consistency": "a transaction waits for only half of the interval, as if the true time were its midpoint",
-            - "        let wait = self.last + 1 - earliest;"
-            + "        let wait = (self.last + 1 - earliest) / 2;";
+            - "        let wait = width + 1;"
+            + "        let wait = (width + 1) / 2;";
         "commit-stamp-earliest" breaks "transactions::stamped_while_open": "the timestamp is the earliest time of the interval, not the latest",
-            - "        self.last = latest.max(self.last + 1);"
-            + "        self.last = earliest.max(self.last + 1);";
+            - "        let at = self.take_timestamp(latest);"
+            + "        let at = self.take_timestamp(earliest);";
         "commit-stamp-middle" breaks "transactions::external_consistency": "the timestamp is the midpoint of the interval, as if the clock could not be wrong",
-            - "        self.last = latest.max(self.last + 1);"
-            + "        self.last = (latest - (latest - earliest) / 2).max(self.last + 1);";
+            - "        let at = self.take_timestamp(latest);"
+            + "        let at = self.take_timestamp(latest - (latest - earliest) / 2);";
         "commit-waits-first" breaks "transactions::external_consistency": "a transaction waits first, and takes its timestamp afterwards",
             - "        let Some((update, at, read)) = self.committing.take() else { return };"
             + "        let Some((update, _, read)) = self.committing.take() else { return };

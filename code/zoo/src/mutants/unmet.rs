@@ -199,8 +199,8 @@ const SHARED_DATA: &[Mutant] = mutants! {
 const TRANSACTIONS: &[Mutant] = mutants! {
     in "spanner/commit_wait.rs" of "commit-wait" {
         "commit-reads-its-own-writes" breaks "transactions::in_timestamp_order": "an update writes before it reads",
-            - "let read = self.versions.read(self.last,"
-            + "self.versions.write(self.last, &update.writes); let read = self.versions.read(self.last,";
+            - "let read = self.versions.read(at,"
+            + "self.versions.write(at, &update.writes); let read = self.versions.read(at,";
         "snapshot-excludes-its-time" breaks "transactions::in_timestamp_order": "a snapshot misses an update with the same timestamp",
             - "versions.read(question.at," + "versions.read(question.at - 1,";
         "commit-aborts-but-writes" breaks "transactions::in_timestamp_order": "an update gives way to a waiting one after it has written",
