@@ -14,21 +14,22 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.7",
         title: "a client does not see its own write",
-        caption: "Each operation waits for only one replica. The write reaches only B, and the read reaches only A, so \
-                  the client reads the stale value v0.",
+        caption: "The write reaches only B, and the read reaches only A. The client reads the \
+                  stale value v0, although its write of v1 has completed.",
         play: || Played::new(any_one_will_do().text(), style(&["client", "A", "B"])),
     },
     CourseRun {
         id: "R5.8",
         title: "a quorum of two out of three",
-        caption: "A quorum is two replicas out of three: B and C acknowledge the write, and A and B answer the read. B is in both quorums, and its response has \
-                  the greater timestamp, so the client reads v1.",
+        caption: "The write quorum is B and C, and the read quorum is A and B. B is in both, so \
+                  the client receives v1, and prefers it to v0 because t1 > t0.",
         play: || Played::new(two_of_three().text(), style(NAMES)),
     },
     CourseRun {
         id: "R5.9",
         title: "read repair",
-        caption: "A responds with the stale value v0, and C does not respond. The client repairs both replicas by sending them v1 with its original timestamp, t1.",
+        caption: "A responds with the stale value v0, and C does not respond. The client sends \
+                  v1 to both, with its original timestamp t1.",
         play: || Played::new(read_repair().text(), style(NAMES)),
     },
 ];

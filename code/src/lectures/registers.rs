@@ -19,8 +19,8 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.2",
         title: "operations take time",
-        caption: "The client writes x, and then reads it. Each operation takes several messages, but the client sees only \
-                  its start, its end and its result.",
+        caption: "Each bar is one operation. The client sees only its start, its finish and its \
+                  result, not the messages in between.",
         play: || played(&operations(), &["client", "A", "B", "C"]),
     },
     CourseRun {
@@ -39,21 +39,22 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R7.5",
         title: "quorum reads are not linearizable (message view)",
-        caption: "Client 2 receives responses from A and B, and returns v1. Client 3 starts later, but receives \
-                  responses from B and C, which do not have v1 yet, so it returns v0. (Requests marked with a red \
-                  cross are lost.)",
+        caption: "The slow write has reached only A. Client 2 hears from A and B, and returns \
+                  v1, but client 3 later hears from B and C, and returns v0.",
         play: || played(&plain_quorums(), NAMES),
     },
     CourseRun {
         id: "R7.6",
         title: "quorum reads are not linearizable (client view)",
-        caption: "The clients see only when their operations start and end. Client 2 returns v1 before client 3 starts, yet client 3 returns the older value v0, so the history is not linearizable.",
+        caption: "Client 2 returns v1 before client 3 starts, so no dot on client 3's bar can \
+                  explain the older value v0.",
         play: || boxes("R7.6", &plain_quorums()),
     },
     CourseRun {
         id: "R7.7",
         title: "writing back on a read",
-        caption: "Client 2 receives two different values. Before it returns v1, it writes v1 back to B and C, and waits until a majority has it. Client 3 overlaps both operations, so it could return either value; here it already sees v1.",
+        caption: "Client 2 sees v1 only at A, so it writes v1 back to B and C, and returns once \
+                  a majority has it. Client 3 starts afterwards, and can no longer miss v1.",
         play: || played(&write_back(), NAMES),
     },
 ];
@@ -193,41 +194,47 @@ pub fn overlap(sees: bool) -> RegisterTrace {
     asking(abd(5), script, &[(0, A, SET), (7, E, GET)], 60)
 }
 
-/// Returns the packets of R7.5 and R7.7 up to the responses to client 2, and the slow packets of
-/// client 1.
-fn slow_set() -> Vec<(NodeId, NodeId, u64, Option<u64>)> {
-    vec![
+/// Plays a slow set and two gets, of which the second starts `delay` milliseconds later than in
+/// R7.5. The slow packets of the set are delayed as much.
+fn slow_set<N>(
+    nodes: Vec<N>,
+    delay: u64,
+    more: &[(NodeId, NodeId, u64, Option<u64>)],
+) -> RegisterTrace
+where
+    N: Node + Layer<Implements = Registers<Word>>,
+{
+    let packets = [
         (A, B, 1, Some(2)),
-        (A, C, 1, Some(39)),
-        (A, D, 1, Some(45)),
+        (A, C, 1, Some(39 + delay)),
+        (A, D, 1, Some(45 + delay)),
         (B, A, 1, Some(7)),
-        (C, A, 1, Some(51)),
-        (D, A, 1, Some(54)),
+        (C, A, 1, Some(51 + delay)),
+        (D, A, 1, Some(54 + delay)),
         (E, B, 1, Some(8)),
         (E, C, 1, Some(9)),
         (E, D, 1, None),
         (B, E, 1, Some(17)),
         (C, E, 1, Some(21)),
         (F, B, 1, None),
-        (F, C, 1, Some(33)),
-        (F, D, 1, Some(34)),
-        (C, F, 1, Some(42)),
-        (D, F, 1, Some(46)),
-    ]
+        (F, C, 1, Some(33 + delay)),
+        (F, D, 1, Some(34 + delay)),
+        (C, F, 1, Some(42 + delay)),
+        (D, F, 1, Some(46 + delay)),
+    ];
+    let asked = [(0, A, SET), (2, E, GET), (27 + delay, F, GET)];
+    asking(nodes, arrivals(&[&packets, more].concat()), &asked, 60 + delay)
 }
-
-/// Requests in R7.5 and R7.7.
-const ASKED: &[(u64, NodeId, Op)] = &[(0, A, SET), (2, E, GET), (27, F, GET)];
 
 /// Plays R7.5, with plain quorums.
 pub fn plain_quorums() -> RegisterTrace {
-    asking(plain(6), arrivals(&slow_set()), ASKED, 60)
+    slow_set(plain(6), 0, &[])
 }
 
-/// Plays R7.7, in which the reader writes back the value.
+/// Plays R7.7, in which the first reader writes back the value before the second one starts.
 pub fn write_back() -> RegisterTrace {
     let back = [(E, C, 2, Some(30)), (E, D, 2, Some(31)), (D, E, 1, Some(36)), (C, E, 2, Some(40))];
-    asking(abd(6), arrivals(&[slow_set(), back.to_vec()].concat()), ASKED, 60)
+    slow_set(abd(6), 15, &back)
 }
 
 /// Runs of section 7.3.

@@ -1,6 +1,7 @@
 //! Manipulating remote state, section 5.1.
 
 use super::{CourseRun, Played, arrivals, scripted};
+use algorithms::replication::register::Register;
 use algorithms::replication::retry::{Retry, Semantics};
 use algorithms::replication::{AntiEntropy, LastWriterWins};
 use contract::layer::{MILLIS, NodeId, SECONDS};
@@ -16,48 +17,50 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R5.1",
         title: "a retried request is counted twice",
-        caption: "The acknowledgements are lost, so the client retries. Both increments arrive, and the database counts the same like twice.",
+        caption: "The acknowledgement is lost, so the client retries, and the database counts \
+                  one like twice. The boxes show what the database stores.",
         play: || Played::new(retried_increment().text(), likes_style(&["client", "DB"])),
     },
     CourseRun {
         id: "R5.2",
         title: "a retry undoes a removal",
-        caption: "Client 2 sees the like and removes it. Then client 1's retry arrives and adds the like again, \
-                  although adding to a set is idempotent.",
+        caption: "Client 2 sees the like and removes it from the set. Then client 1's retry \
+                  arrives and brings the like back.",
         play: || Played::new(retried_like().text(), likes_style(&["client 1", "DB", "client 2"])),
     },
     CourseRun {
         id: "R5.3a",
         title: "a removal reaches only one replica",
-        caption: "The client adds x at both replicas, but its request to remove x reaches only A. In the end, B has x and A does \
-                  not.",
+        caption: "The removal does not reach B. In the end, B has x and A does not, and A is \
+                  right.",
         play: || Played::new(still_there().text(), likes_style(NAMES)),
     },
     CourseRun {
         id: "R5.3b",
         title: "an addition reaches only one replica",
-        caption: "The client adds x, but only B receives the request. In the end, B has x and A does not, exactly as after a lost removal.",
+        caption: "The addition does not reach A. Again B has x and A does not, but this time B \
+                  is right.",
         play: || Played::new(not_yet_here().text(), likes_style(NAMES)),
     },
     CourseRun {
         id: "R5.4",
         title: "tombstones",
-        caption: "Each write carries a timestamp. Only A receives the request to remove x, and stores a tombstone with the \
-                  greater timestamp t2.",
+        caption: "A does not erase x, but stores the tombstone (t2, false). B misses the \
+                  removal, and still holds (t1, true).",
         play: || Played::new(tombstone().text(), drawn(NAMES)),
     },
     CourseRun {
         id: "R5.5",
         title: "anti-entropy",
-        caption: "During anti-entropy, A and B discover that their records for x differ, and both keep the one with the greater timestamp, \
-                  which is the tombstone.",
+        caption: "A and B exchange their records for x. The tombstone has the greater timestamp, \
+                  so A keeps it and B adopts it.",
         play: || Played::new(reconciled().text(), drawn(&["A", "B"])),
     },
     CourseRun {
         id: "R5.6",
         title: "concurrent writes arrive in opposite orders",
-        caption: "A receives client 2's write first, whereas B receives client 1's first. Both keep v2, which has the greater \
-                  timestamp: the counters are equal, so the client names break the tie.",
+        caption: "The writes reach A and B in opposite orders. Both end up with v2, because t2 \
+                  is the greater timestamp.",
         play: || Played::new(concurrent().text(), drawn(&["client 1", "A", "B", "client 2"])),
     },
 ];
@@ -73,8 +76,7 @@ fn short_label(text: &str) -> String {
     if mentions(text, "Hashes") {
         return "hashes".to_string();
     }
-    // Of two writes with the number 1, the one by D is the later one.
-    let words = (style(&[]).label)(&text.replace("(1, D)", "(2, A)").replace('"', ""));
+    let words = (style(&[]).label)(&text.replace('"', ""));
     words.replace(", part 12", "")
 }
 
@@ -161,7 +163,6 @@ pub fn tombstone() -> TraceOf<SharedMap<char, Option<Word>>> {
 
 /// Plays R5.5. A has the tombstone, and B has the older record.
 pub fn reconciled() -> TraceOf<SharedMap<char, Option<Word>>> {
-    use algorithms::replication::register::Register;
     let added = LastWriterWins::default().write(A, 0, Some("true"));
     let removed = added.write(A, 0, None);
     let node = |record, every| AntiEntropy::new([A, B], every).holding([('x', record)].into());
@@ -172,11 +173,15 @@ pub fn reconciled() -> TraceOf<SharedMap<char, Option<Word>>> {
 /// Plays R5.6. Client 1 is A, client 2 is D, and the lecture's A and B are B and C.
 pub fn concurrent() -> TraceOf<SharedMap<char, Option<Word>>> {
     let script = arrivals(&[
-        (A, C, 1, Some(12)),
-        (A, B, 1, Some(17)),
-        (D, B, 1, Some(12)),
-        (D, C, 1, Some(17)),
+        (A, C, 1, Some(13)),
+        (A, B, 1, Some(40)),
+        (D, B, 1, Some(7)),
+        (D, C, 1, Some(21)),
     ]);
     let node = AntiEntropy::new([C, B], 0);
-    writing(vec![node; 4], script, &[(0, A, Some("v1")), (0, D, Some("v2"))], 30)
+    // Client 2 has written before, so its counter is ahead of client 1's.
+    let earlier = LastWriterWins::default().write(D, 0, Some("v0"));
+    let ahead = node.clone().holding([('x', earlier)].into());
+    let nodes = vec![node.clone(), node.clone(), node, ahead];
+    writing(nodes, script, &[(0, A, Some("v1")), (0, D, Some("v2"))], 50)
 }

@@ -16,13 +16,14 @@ use simulator::printed::Printed;
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R5.10",
     title: "commit order on the leader and a follower",
-    caption: "Transaction T2 begins after T1, but commits first. The follower F commits the transactions in the same order as the leader L: T2, then T1.",
+    caption: "T2 begins after T1, but commits first. The follower applies the writes in the \
+                  leader's commit order: T2, then T1.",
     play: || Played::new(leader_database().text(), drawn()),
 }];
 
 /// Options for drawing R5.10.
 fn drawn() -> Style {
-    Style { label: short_label, ..database_style(&["client 1", "client 2", "L", "F"]) }
+    Style { label: short_label, ..database_style(&["client 1", "client 2", "leader", "follower"]) }
 }
 
 /// Returns a label in the words of the lecture, with the transactions T1 and T2.

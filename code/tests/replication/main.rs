@@ -5,6 +5,7 @@
 
 mod checks;
 mod cost;
+mod divergence;
 mod exercise;
 mod holding;
 mod orders;

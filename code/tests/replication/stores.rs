@@ -104,3 +104,21 @@ fn recorded_r5_4_to_r5_6_end_as_in_the_lecture() {
     assert_eq!(last(&concurrent, B), Some(vec![Some("v2")]));
     assert_eq!(last(&concurrent, C), Some(vec![Some("v2")]));
 }
+
+#[test]
+fn recorded_figures_show_the_stored_records() {
+    let shown = [
+        ("R5.1", "12,302 likes"),
+        ("R5.4", "x: (t1, true)"),
+        ("R5.4", "tombstone"),
+        ("R5.4", "x: (t2, false)"),
+        ("R5.5", "x: (t2, false)"),
+        ("R5.6", "t1 &lt; t2"),
+    ];
+    for (id, text) in shown {
+        let figure = distsys::lectures::CourseRun::named(id).unwrap().figure();
+        let (picture, _) = figure.split_once("</svg>").unwrap();
+        let mut labels = picture.split("<text").skip(1);
+        assert!(labels.any(|label| label.contains(text)), "{id} lacks {text:?}");
+    }
+}

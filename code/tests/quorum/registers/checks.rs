@@ -2,6 +2,7 @@
 //! history.
 
 use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::history as bars;
 use distsys::history::History;
 use distsys::history::linearizability::{Budget, linearizable};
@@ -119,7 +120,9 @@ fn recorded_plain_quorums_are_not_linearizable_and_the_checker_finds_r7_5() {
     let trace = system().replay(&run).unwrap().trace();
     let caption = "B gets an answer from A, which already has the value 1, and returns 1. C asks later, but gets answers \
                    from B and C, which do not have 1 yet.";
-    golden::check_run("quorums-found", caption, &trace.text(), &style());
+    let text = trace.text();
+    let stale = Annotations::new().wrong(&Events::of(&text).at(C).deliveries());
+    golden::check_figure("quorums-found", caption, &text, &style(), &stale);
     let operations = History::of(&trace).unwrap().operations;
     let object = KeyedRegisters::default();
     let verdict = linearizable(&object, &operations, Budget::default());

@@ -3,6 +3,7 @@
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes};
 use distsys::draw::Style;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::waiting::{Operation, Timeline};
 use distsys::history::linearizability::Linearizability;
 use distsys::layer::{Layer, MILLIS, SECONDS};
@@ -13,6 +14,7 @@ use distsys::node::names::{A, B};
 use distsys::replication::{CompareAndSwap, LocalCopy};
 use distsys::scenarios::registers::style;
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult, Registers, SwapOp};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Fault, Network, TraceOf, What, World};
 use distsys::spec::registers;
 use tests::golden;
@@ -78,12 +80,15 @@ fn recorded_r7_5_is_not_linearizable_and_r7_7_is() {
     );
     assert!(!is_linearizable(&plain));
     let repaired = drawn::write_back();
-    // In the drawing this get ends with the second acknowledgement, at 40 ms.
+    // Client 3 starts after client 2 has finished, while the set is still in progress.
+    let set = (CLIENT_1, 0, Some(66), None);
     assert_eq!(
         operations(&repaired),
-        [set, (client_2, 2, Some(36), V1), (client_3, 27, Some(46), V1)]
+        [set, (client_2, 2, Some(36), V1), (client_3, 42, Some(61), V1)]
     );
     assert!(is_linearizable(&repaired));
+    let figure = distsys::lectures::CourseRun::named("R7.7").unwrap().figure();
+    assert_eq!(figure.matches(r#"<rect class="run-store""#).count(), 3, "each replica gets v1");
 }
 
 #[test]
@@ -118,15 +123,19 @@ fn recorded_r7_8_waits_or_is_stale() {
     let names = ["A", "B", "C"].map(String::from).to_vec();
     let caption = "Each node responds immediately from its local copy, so C returns the stale value v0. It learns of v1 when \
                    the partition heals.";
-    golden::check_run("R7.8-available", caption, &copies.text(), &Style { names, ..style() });
+    let text = copies.text();
+    let stale = Annotations::new().wrong(&Events::of(&text).at(c).deliveries());
+    golden::check_figure("R7.8-available", caption, &text, &Style { names, ..style() }, &stale);
     assert_eq!(ended, Some(182));
-    let caption = "With quorums, every result is correct, but C's read finishes only after the partition heals.";
+    let caption =
+        "Consistent but not available: C's read waits for a quorum until the partition has healed.";
     timeline("R7.8-boxes-quorums", caption, &quorums);
-    let caption = "With local copies, every node responds immediately, but C's result is stale.";
+    let caption =
+        "Available but not consistent: C answers from its own copy, and returns the stale v0.";
     timeline("R7.8-boxes-copies", caption, &copies);
 }
 
-/// Draws the operations to scale beside the partition, and marks those of C.
+/// Draws the operations to scale beside the partition, and marks a stale read.
 fn timeline(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>) {
     let operation = |(node, start, end, got): Box| {
         let end = end.unwrap();
@@ -136,7 +145,7 @@ fn timeline(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>)
             None => "set v1".to_string(),
         };
         let (row, lasts) = (node.0 as usize, start as i32..end as i32);
-        Operation { row, lasts, label, is_marked: node == NodeId(2) }
+        Operation { row, lasts, label, is_marked: got == V0 }
     };
     let time = |is: fn(&What<_>) -> bool| {
         (trace.records.iter().find(|it| is(&it.what)).unwrap().at / MILLIS) as i32
@@ -150,6 +159,54 @@ fn timeline(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>)
         until: 200,
     };
     golden::check(&format!("{name}.html"), &timeline.figure(name, caption));
+}
+
+/// Two disconnected devices edit different parts of one appointment.
+#[test]
+fn recorded_local_copies_converge_and_lose_an_edit() {
+    let node = LocalCopy::new(2).holding('x', "Dentist 9:00").over(Retransmit::new(2));
+    let mut world = World::new(1, vec![node; 2]).with_network(Network::calm());
+    for (from, to) in [(A, B), (B, A)] {
+        world.fault_at(0, Fault::Cut(vec![from], vec![to]));
+        world.fault_at(30 * MILLIS, Fault::Heal(vec![from], vec![to]));
+    }
+    let asked = [
+        (10, A, RegisterOp::Set('x', "Doctor 9:00")),
+        (10, B, RegisterOp::Set('x', "Dentist 11:00")),
+        (90, A, RegisterOp::Get('x')),
+        (90, B, RegisterOp::Get('x')),
+    ];
+    for (client, (ms, node, call)) in (0..).zip(asked) {
+        world.request_at(ms * MILLIS, node, Invoke { op: OpId { client, number: 0 }, call });
+    }
+    world.run_until(100 * MILLIS).unwrap();
+    let trace = world.trace().text();
+    let run = Events::of(&trace);
+    let appointment = |event: &Events| {
+        let printed = Printed::parse(event.value().unwrap()).unwrap();
+        let is_text = |part: &Printed| part.text().starts_with('"');
+        printed.first(&is_text).unwrap().string().unwrap()
+    };
+    let mut annotations = Annotations::new()
+        .omit(&run.deliveries())
+        .omit(&run.timeouts())
+        .omit(&run.requests().containing("Get"))
+        .omit(&run.sends().containing("Ack"));
+    for (node, edit) in [(A, "new title"), (B, "new time")] {
+        let updates = run.at(node).sends().containing("Update");
+        let read = appointment(&run.at(node).deliveries().last());
+        assert_eq!(read, "Dentist 11:00");
+        annotations = annotations
+            .omit(&updates.nth(0))
+            .label(&updates.last(), edit)
+            .record(&run.at(node).requests().nth(0), &appointment(&updates))
+            .record(&run.at(node).receipts().containing("Update"), &read);
+    }
+    let names = ["phone", "laptop"].map(String::from).to_vec();
+    let caption = "Both devices edit “Dentist 9:00” while disconnected. They converge on the \
+                   laptop's version, so the phone's new title is lost.";
+    let style = Style { names, ..style() };
+    golden::check_figure("copies-converge", caption, &trace, &style, &annotations);
 }
 
 /// Two copies that never hear of each other differ, although a call on another key comes in between.
