@@ -184,12 +184,15 @@ impl<M: Value> Raft<M> {
     }
     // ANCHOR_END: in_order
 
+    // ANCHOR: append_one
     /// Adds an entry to the log, also on stable storage.
     fn append(&mut self, entry: Entry<M>, ctx: &mut Context<Self>) {
         ctx.store(RaftWrite::Append(entry.clone()));
         self.log.push(entry);
     }
+    // ANCHOR_END: append_one
 
+    // ANCHOR: on_heartbeat
     /// Part 4: a heartbeat is due. Lost entries are sent again with it.
     pub(super) fn on_heartbeat(&mut self, ctx: &mut Context<Self>) {
         // ANCHOR: heartbeat
@@ -203,6 +206,7 @@ impl<M: Value> Raft<M> {
         self.forward_waiting(ctx);
         ctx.set_timer(Timer::Heartbeat, HEARTBEAT);
     }
+    // ANCHOR_END: on_heartbeat
 
     // ANCHOR: replicate_log
     /// Part 5: sends the follower every entry that it is not assumed to have.
@@ -243,6 +247,7 @@ impl<M: Value> Raft<M> {
         // ANCHOR_END: log_request
     }
 
+    // ANCHOR: follow_leader
     /// Part 6: follows the leader of the current term.
     fn follow(&mut self, leader: NodeId, ctx: &mut Context<Self>) {
         debug_assert!(self.current_leader.is_none_or(|it| it == leader), "a term has one leader");
@@ -254,6 +259,7 @@ impl<M: Value> Raft<M> {
         }
         // ANCHOR_END: note_leader
     }
+    // ANCHOR_END: follow_leader
 
     /// Part 7: adopts `suffix`, which follows the first `prefix_len` entries in the leader's log.
     fn append_entries(
@@ -343,6 +349,7 @@ impl<M: Value> Raft<M> {
     }
     // ANCHOR_END: commit_log_entries
 
+    // ANCHOR: store_commit
     /// Delivers the entries up to `length`.
     pub(super) fn commit(&mut self, length: u64, ctx: &mut Context<Self>) {
         let ready = &self.log[self.commit_length as usize..length as usize];
@@ -357,4 +364,5 @@ impl<M: Value> Raft<M> {
         // ANCHOR_END: deliver
         self.waiting.drain(..own.min(self.waiting.len()));
     }
+    // ANCHOR_END: store_commit
 }

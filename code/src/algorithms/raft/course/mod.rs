@@ -183,10 +183,12 @@ impl<M: Value> Raft<M> {
     }
     // ANCHOR_END: last_term
 
+    // ANCHOR: quorum
     /// The size of a quorum: any two quorums have a node in common.
     fn quorum(&self) -> usize {
         (self.nodes().count() + 1).div_ceil(2)
     }
+    // ANCHOR_END: quorum
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<M> {
         self.progress.nodes()
@@ -214,6 +216,7 @@ impl<M: Value> Layer for Raft<M> {
         ctx.set_timer(Timer::Heartbeat, HEARTBEAT);
     }
 
+    // ANCHOR: recovery
     /// Part 1: after a crash, it starts with the variables that are on stable storage.
     fn on_recovery(fresh: Self, kept: RaftState<M>, ctx: &mut Context<Self>) -> Self {
         let RaftState { current_term, voted_for, log, commit_length, waiting } = kept;
@@ -221,6 +224,7 @@ impl<M: Value> Layer for Raft<M> {
         node.on_start(ctx);
         node
     }
+    // ANCHOR_END: recovery
 
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
