@@ -2,40 +2,17 @@
 
 pub use support::golden::*;
 
+use distsys::draw::Style;
 use distsys::draw::annotations::Annotations;
-use distsys::draw::{Style, figure};
 use distsys::layer::MILLIS;
 use distsys::sim::{Text, Trace, What};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// The runs in which something goes wrong, each with the labels of the indications that show it.
-const VIOLATIONS: [(&str, &[&str]); 11] = [
-    ("R7.8-available", &["return v0"]),
-    ("art-by-index", &["shows \"carts\"", "shows \"carst\""]),
-    ("byzantine-three", &["decide to attack", "decide to retreat"]),
-    ("commit-early-votes", &["commit T1", "abort T1"]),
-    ("durable-at-least-once", &["deliver alfa"]),
-    ("quorums-found", &["return 1", "return nothing"]),
-    ("rpc-charged-twice", &["charges the card"]),
-    ("text-equal-positions", &["shows \"b\""; 2]),
-    ("text-identifier-used-again", &["shows \"\"", "shows \"y\""]),
-    ("transformation-three-edits", &["shows \"ac\"", "shows \"ca\""]),
-    ("two-generals-alone", &["decide to attack", "decide to retreat"]),
-];
-
 /// Compares a run with its golden files: the trace itself, and the figure that a page includes.
 #[track_caller]
 pub fn check_run(name: &str, caption: &str, trace: &Trace<Text>, style: &Style) {
-    if support::effort::edited() {
-        return;
-    }
-    check(&format!("{name}.txt"), &trace.to_string());
-    let labels = VIOLATIONS.iter().find(|it| it.0 == name).map_or(&[][..], |it| it.1);
-    let Style { marked, .. } = figure::marking(trace, style, labels);
-    assert_eq!(marked.len(), labels.len(), "{name} lacks one of {labels:?}");
-    let style = Style { marked: &marked | &style.marked, ..style.clone() };
-    check(&format!("{name}.html"), &figure(name, caption, trace, &style));
+    check_figure(name, caption, trace, style, &Annotations::default());
 }
 
 /// Like [`check_run`], for a figure with annotations. All of them must be drawn.

@@ -45,7 +45,7 @@ use contract::layer::Request;
 use contract::node::{MILLIS, NodeId};
 use figures::annotations::Annotations;
 use figures::figure::{alone, framed};
-use figures::{Style, figure, svg};
+use figures::{Style, svg};
 use simulator::{Fate, Node, PacketId, Script, Text, Trace, TraceOf, WorldOf};
 
 /// A run that the lectures draw.
@@ -61,17 +61,6 @@ pub struct CourseRun {
     /// Plays the run.
     pub play: fn() -> Played,
 }
-
-/// The runs in which something goes wrong, each with the labels of the indications that show it.
-const VIOLATIONS: [(&str, &[&str]); 7] = [
-    ("R3.2", &["deliver m1"]),
-    ("R5.1", &["12302"]),
-    ("R5.2", &["liked by c"]),
-    ("R5.7", &["return v0"]),
-    ("R7.5", &["return v1", "return v0"]),
-    ("R8.2", &["shows \"ABCD\"", "shows \"ABDC\""]),
-    ("R8.5", &["commit T1, Lamport time 8", "commit T2, Lamport time 3"]),
-];
 
 /// Result of a run and how to draw it.
 #[derive(Clone, Debug)]
@@ -111,15 +100,11 @@ impl CourseRun {
     /// Returns the picture with its caption, as HTML for a page.
     pub fn figure(&self) -> String {
         let Played { trace, style, picture } = (self.play)();
-        if let Some(annotations) = annotations::of(self.id, &trace) {
-            return annotations.figure(self.id, self.caption, &trace, &style);
+        if let Some(svg) = picture {
+            return framed(self.id, &svg, self.caption);
         }
-        let violation = VIOLATIONS.iter().find(|it| it.0 == self.id).map_or(&[][..], |it| it.1);
-        let style = figures::figure::marking(&trace, &style, violation);
-        picture.map_or_else(
-            || figure(self.id, self.caption, &trace, &style),
-            |svg| framed(self.id, &svg, self.caption),
-        )
+        let annotations = annotations::of(self.id, &trace).unwrap_or_default();
+        annotations.figure(self.id, self.caption, &trace, &style)
     }
 }
 

@@ -16,6 +16,9 @@ use simulator::trace::{Loss, What};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+/// Space between the text of a period and those of its ends, so that they do not read as one.
+const CLEARANCE: i32 = 8;
+
 /// Places labels one at a time.
 pub(super) struct Placer<'a> {
     pub(super) frame: &'a Frame<'a>,
@@ -166,8 +169,13 @@ impl<'a> Placer<'a> {
             let mut places = Vec::new();
             for percent in [50, 40, 60, 30, 70] {
                 let y = top + (bottom - top) * percent / 100 - overhang(text) / 2;
-                let beside = |&side: &i32| Place::beside(Point::at(x + side * SIDE, y), text, side);
-                places.extend(sides.iter().map(beside));
+                for &side in &sides {
+                    let at = |y: i32| Place::beside(Point::at(x + side * SIDE, y), text, side);
+                    let is_clear = [y - CLEARANCE, y + CLEARANCE]
+                        .iter()
+                        .all(|&y| self.occupancy.is_free(&at(y)));
+                    places.extend(is_clear.then(|| at(y)));
+                }
             }
             match self.occupancy.best(usize::MAX, places) {
                 Some((crossings, place)) => {

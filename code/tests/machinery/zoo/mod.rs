@@ -8,10 +8,11 @@ mod excerpt;
 mod stories;
 mod topics;
 
+use distsys::draw::annotations::Annotations;
 use distsys::draw::{Style, figure};
 use distsys::node::{MILLIS, NodeId};
 use distsys::scenarios::{Report, Scenario};
-use distsys::sim::What;
+use distsys::sim::{Record, Text, What};
 use excerpt::Excerpt;
 use rayon::prelude::*;
 use serde::Serialize;
@@ -119,8 +120,58 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
         _ => {}
     }
     let story = stories::of(mutant.name).map_or(capitalised(&what_came) + ".", str::to_owned);
+    let (story, annotations) = if ABOUT_TIME.contains(&mutant.name) {
+        (story, Annotations::new().with_axis())
+    } else {
+        (without_time(&story), Annotations::new())
+    };
+    style.marked = wrong_results(&part, &style.marked);
     let caption = format!("{}. {story}{}", capitalised(mutant.bug), part.left_out);
-    figure(id, &caption, &part.trace, &style)
+    annotations.figure(id, &caption, &part.trace, &style)
+}
+
+/// The mutants whose figures need the axis of milliseconds.
+const ABOUT_TIME: [&str; 5] = [
+    "commit-half-the-wait",
+    "detector-only-the-way",
+    "discipline-steps-the-monotonic-clock",
+    "ntp-forgets-the-servers-work",
+    "snapshot-does-not-wait",
+];
+
+/// Removes a phrase such as "at 21 ms" from a sentence.
+fn without_time(sentence: &str) -> String {
+    let Some((before, after)) = sentence.split_once(" ms") else { return sentence.to_owned() };
+    assert!(!after.contains(" ms"), "{sentence:?} has several times");
+    let before = before.trim_end_matches(char::is_numeric);
+    match before.strip_suffix(" at ") {
+        Some(start) => format!("{start}{after}"),
+        None if before == "At " => capitalised(after.trim_start_matches([',', ' '])),
+        None => panic!("{sentence:?} is about time"),
+    }
+}
+
+/// Returns the records to draw in red. A request is not wrong in itself, so it is marked only if nothing else can be: if it has
+/// been answered at once, its result takes its place.
+fn wrong_results(part: &Excerpt, marked: &BTreeSet<usize>) -> BTreeSet<usize> {
+    let records = &part.trace.records;
+    let is_request = |index: &usize| {
+        records.get(*index).is_some_and(|record| matches!(record.what, What::Request { .. }))
+    };
+    let others: BTreeSet<_> = marked.iter().copied().filter(|index| !is_request(index)).collect();
+    let result = |&request: &usize| {
+        let is_result = |record: &Record<Text>| {
+            record.cause == Some(request as u64) && matches!(record.what, What::Deliver { .. })
+        };
+        records.iter().position(is_result)
+    };
+    let results: Option<BTreeSet<_>> = marked.iter().map(result).collect();
+    match results {
+        _ if !others.is_empty() => others,
+        // One request that was delivered at once has still not reached the other nodes.
+        Some(results) if results.len() > 1 => results,
+        _ => marked.clone(),
+    }
 }
 
 /// Lets a traitor send its forgeries itself, where the simulator replaces its honest packets.
