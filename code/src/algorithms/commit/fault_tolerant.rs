@@ -49,7 +49,7 @@ on suspecting node
         vote(tx, node, false)    -- on its behalf
 
 function vote(tx, voter, yes)    -- voter: whose vote it counts as
-    broadcast Vote(tx, voter, yes) by total order broadcast
+    broadcast Vote(tx, voter, yes) to replicas[tx] by total order broadcast
 
 on delivering Vote(tx, voter, yes) by total order broadcast
     is_first ← voter is in replicas[tx], but not in commit_votes[tx]
