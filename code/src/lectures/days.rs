@@ -27,17 +27,18 @@ pub fn week() -> Plot {
         .line("50 ppm, synced hourly", of(asking))
 }
 
-/// Plots a quarter of an hour of clocks that ask a time server every 64 seconds.
+/// Plots the skew of two clocks that ask a time server every 64 seconds. The plot ends during the
+/// slew, while the lines and their names are still apart.
 pub fn corrections() -> Plot {
     let of = |ahead: i64| {
         let computer = Computer { ahead: ahead * MILLIS as i64, ..Computer::drifting(50) };
-        let errors = computer.polling(64 * SECONDS).errors(900 * SECONDS, SECONDS);
-        points(&errors, SECONDS, 100 * MICROS as i64)
+        let errors = computer.polling(64 * SECONDS).errors(200 * SECONDS, SECONDS);
+        // NTP's skew is positive if the clock is behind.
+        let skews: Vec<_> = errors.into_iter().map(|(now, error)| (now, -error)).collect();
+        points(&skews, SECONDS, 100 * MICROS as i64)
     };
-    let alone = Computer::drifting(50).errors(900 * SECONDS, SECONDS);
-    let (x, y) = (Axis::new("seconds"), Axis::new("offset from true time (ms)").with_decimals(1));
-    Plot::new("Clock error over 15 minutes", x, y)
-        .line("100 ms ahead: slewed", of(100))
+    let y = Axis::new("skew θ (ms): positive if the clock is behind").with_decimals(1);
+    Plot::new("Stepping and slewing", Axis::new("seconds"), y)
+        .line("120 ms ahead: slewed", of(120))
         .line("150 ms behind: stepped", of(-150))
-        .line("never synchronised", points(&alone, SECONDS, 100 * MICROS as i64))
 }

@@ -54,9 +54,9 @@ fn recorded_r4_3_is_allowed_by_fifo_broadcast_and_not_by_causal_broadcast() {
     assert_eq!(
         deliveries(&trace),
         [
-            vec![(0, "m1"), (20, "m2"), (25, "m3")],
-            vec![(11, "m1"), (16, "m2"), (36, "m3")],
-            vec![(21, "m2"), (27, "m1"), (33, "m3")],
+            vec![(0, "m1"), (44, "m2"), (49, "m3")],
+            vec![(11, "m1"), (16, "m2"), (60, "m3")],
+            vec![(21, "m2"), (27, "m1"), (57, "m3")],
         ]
     );
     assert_eq!(allowed(&trace), ["FIFO"]);
@@ -103,7 +103,7 @@ fn recorded_r4_4_is_allowed_by_causal_broadcast_and_by_no_total_order() {
     assert_eq!(
         deliveries(&trace),
         [
-            vec![(0, "m1"), (25, "m3"), (32, "m2")],
+            vec![(0, "m1"), (25, "m3"), (44, "m2")],
             vec![(11, "m1"), (16, "m2"), (36, "m3")],
             vec![(27, "m1"), (27, "m2"), (33, "m3")],
         ]
@@ -125,8 +125,8 @@ fn recorded_r4_5_and_r4_6_are_allowed_by_every_broadcast() {
         deliveries(&first),
         [
             vec![(0, "m1"), (27, "m2"), (32, "m3")],
-            vec![(11, "m1"), (16, "m2"), (31, "m3")],
-            vec![(8, "m1"), (21, "m2"), (28, "m3")],
+            vec![(11, "m1"), (24, "m2"), (48, "m3")],
+            vec![(8, "m1"), (21, "m2"), (44, "m3")],
         ]
     );
     let second = drawn::m3_first();
@@ -175,7 +175,7 @@ fn recorded_r4_8_sends_six_packets_and_all_deliver() {
         _ => None,
     });
     let arrivals: Vec<_> = arrivals.collect();
-    assert_eq!(arrivals, [(A, C, 8), (A, B, 11), (B, A, 19), (B, C, 20), (C, B, 23), (C, A, 32)]);
+    assert_eq!(arrivals, [(A, C, 8), (A, B, 11), (B, C, 20), (C, B, 23), (B, A, 40), (C, A, 48)]);
 }
 
 #[test]

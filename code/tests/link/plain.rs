@@ -92,7 +92,7 @@ fn reliable_link_sends_again_and_passes_on_once() {
     let run = Events::of(&trace);
     let marks = Annotations::new()
         .label(&run.timeouts(), "retransmit")
-        .instant(&run.at(B).receipts().last(), "duplicate: ignored");
+        .instant(&run.at(B).receipts().last(), "duplicate: acknowledged, not delivered");
     golden::check_figure("reliable-lost-twice", caption, &trace, &Style::default(), &marks);
 }
 

@@ -115,7 +115,7 @@ fn a_second_server_answers_when_the_first_has_crashed() {
         .wait(&customer.sends().nth(0), &customer.timeouts(), "silence");
     let names = ["server 1", "customer", "server 2"].map(String::from).to_vec();
     let style = Style { names, quiet: |_| false, ..Style::default() };
-    let caption = "Server 1 crashes, but all that the customer notices is silence. The shop \
-                   survives this partial failure, because server 2 can answer instead.";
+    let caption = "Time flows downwards, and arrows are messages. When server 1 crashes, the \
+                   customer notices only silence, but server 2 can answer instead.";
     golden::check_figure("rpc-partial-failure", caption, &trace, &style, &marks);
 }

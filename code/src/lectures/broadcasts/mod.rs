@@ -102,14 +102,14 @@ where
 
 /// Plays R4.3.
 pub fn fifo() -> TraceOf<FifoBroadcast<Word>> {
-    const TIMES: Times = [(A, 0, "m1"), (B, 16, "m2"), (A, 25, "m3")];
+    const TIMES: Times = [(A, 0, "m1"), (B, 16, "m2"), (A, 49, "m3")];
     let script = arrivals(&[
         (A, C, 1, Some(27)),
         (A, B, 1, Some(11)),
-        (B, A, 1, Some(20)),
+        (B, A, 1, Some(44)),
         (B, C, 1, Some(21)),
-        (A, C, 2, Some(33)),
-        (A, B, 2, Some(36)),
+        (A, C, 2, Some(57)),
+        (A, B, 2, Some(60)),
     ]);
     broadcasting(Fifo::new(3).over(Unfailing::new(3)), &TIMES, script)
 }
@@ -125,7 +125,7 @@ pub fn causal_with(m2: u64) -> TraceOf<CausalBroadcast<Word>> {
     let script = arrivals(&[
         (A, C, 1, Some(27)),
         (A, B, 1, Some(11)),
-        (B, A, 1, Some(32)),
+        (B, A, 1, Some(44)),
         (B, C, 1, Some(m2)),
         (A, C, 2, Some(33)),
         (A, B, 2, Some(36)),
@@ -139,7 +139,7 @@ struct Order {
     m3: [(NodeId, u64); 3],
 }
 
-const M2_FIRST: Order = Order { m2: [(B, 16), (A, 27), (C, 21)], m3: [(A, 32), (C, 28), (B, 31)] };
+const M2_FIRST: Order = Order { m2: [(B, 24), (A, 27), (C, 21)], m3: [(A, 32), (C, 44), (B, 48)] };
 const M3_FIRST: Order = Order { m2: [(B, 33), (A, 30), (C, 34)], m3: [(A, 20), (C, 28), (B, 29)] };
 
 /// Plays R4.5.
@@ -174,8 +174,8 @@ pub fn eager() -> TraceOf<ReliableBroadcast<Word>> {
         (A, C, 1, Some(8)),
         (A, B, 1, Some(11)),
         (C, B, 1, Some(23)),
-        (C, A, 1, Some(32)),
-        (B, A, 1, Some(19)),
+        (C, A, 1, Some(48)),
+        (B, A, 1, Some(40)),
         (B, C, 1, Some(20)),
     ]);
     broadcasting(Eager::new(3).over(link::Direct::new()), &[(A, 0, "m1")], script)

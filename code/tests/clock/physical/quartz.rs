@@ -70,8 +70,17 @@ fn recorded_the_pictures_of_clocks_over_days_are_as_on_the_page() {
                    a week. The same clock stays close to true time if it is synchronised every \
                    hour.";
     golden::check("clock-week.html", &week().figure("clock-week", caption));
-    let caption = "Slewing removes a skew of 100 ms gradually, in about 200 s, whereas stepping \
-                   removes a skew of 150 ms in one jump. A clock that is never synchronised \
-                   drifts away.";
+    let caption = "Stepping removes the larger skew in one jump. Two minutes later, slewing has \
+                   removed only about half of the smaller one.";
     golden::check("clock-corrections.html", &corrections().figure("clock-corrections", caption));
+}
+
+#[test]
+fn the_plot_of_corrections_has_the_sign_of_theta_and_ends_halfway_through_the_slew() {
+    let plot = corrections();
+    let millis = |line: usize, second: usize| plot.lines[line].points[second].1 / 10;
+    let last = plot.lines[0].points.len() - 1;
+    assert_eq!((millis(0, 0), millis(1, 0)), (-120, 150));
+    assert!((-70..-50).contains(&millis(0, last)), "{}", millis(0, last));
+    assert!(millis(1, last).abs() < 15, "{}", millis(1, last));
 }
