@@ -9,6 +9,7 @@ use distsys::lectures::arrivals;
 use distsys::lectures::shared_data::{ByIndex, Sequenced, Unfailing, shared_label};
 use distsys::node::names::{A, B};
 use distsys::service::{Edit, SharedText};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Network, Node, What, World};
 use distsys::transform::{Operation, ServerOrder, transform};
 use tests::golden;
@@ -84,6 +85,19 @@ fn recorded_positions_converge() {
     let letters = node.upper.chars().filter(|(_, value)| value.is_alphabetic());
     let placed: Vec<_> =
         letters.map(|(position, value)| format!("{value} {}", position[0].0)).collect();
-    let annotate = |run: &Events| starting_with(run, &placed.join(", "));
+    let annotate = |run: &Events| {
+        let inserted = |node| {
+            let packet = Printed::parse(run.at(node).sends().value().unwrap()).unwrap();
+            let number = packet.first(&|part: &Printed| part.text().starts_with("0."));
+            let letter = packet.first(&|part: &Printed| part.text().starts_with('\''));
+            format!("{} {}", letter.unwrap().text().trim_matches('\''), number.unwrap().text())
+        };
+        let before = placed.join(", ");
+        let after = format!("{}, {before}, {}", inserted(A), inserted(B));
+        assert_eq!(after, "c 0.25, a 0.5, r 0.75, t 0.875, s 0.9375");
+        starting_with(run, &before)
+            .record(&run.at(A).receipts(), &after)
+            .record(&run.at(B).receipts(), &after)
+    };
     assert_eq!(draw("art-positions", caption, node, annotate), ["carts"; 2]);
 }

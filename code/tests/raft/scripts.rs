@@ -60,7 +60,7 @@ const SCRIPTS: &[(&str, Made, &str, u64)] = &[
         "raft-longer-log",
         runs::longer_log,
         "A has two entries from term 1, and C has one from term 2. A's log is longer, but it ends in an older term, \
-         so C refuses to vote for A.",
+         so C refuses to vote for A. (“log 2/1” means length 2, last term 1.)",
         1_760,
     ),
     (
@@ -185,12 +185,12 @@ fn recorded_figure_8_of_the_paper() {
         (
             "raft-figure-8-before",
             &before,
-            "As in figure 8 of the paper, A is the leader in term 3, and its entry from term 1 is on four of five nodes.",
+            "As in figure 8 of the paper, A is the leader in term 3, and its entry from term 1 is on four of five nodes, yet uncommitted.",
         ),
         (
             "raft-figure-8-after",
             &after,
-            "Later, A has crashed, E is the leader in term 4, and its entry has replaced A's.",
+            "A has crashed, and E has won term 4. It has overwritten a1, although a majority had stored it.",
         ),
     ] {
         golden::check(&format!("{name}.html"), &logs_figure(name, caption, logs));
@@ -243,8 +243,7 @@ fn figure_7_of_the_paper() {
         world.nodes().map(|node| Log::of(&node.to_string(), &facts(node))).collect()
     };
     world.run_until(MILLIS).unwrap();
-    let caption =
-        "A is about to win the election for term 8. B to G have logs (a) to (f) of figure 7.";
+    let caption = "A is about to win the election for term 8. The others, (a) to (f) in figure 7, have missing entries, extra entries or both.";
     let before = logs_figure("raft-figure-7-before", caption, &logs(&world));
     golden::check("raft-figure-7-before.html", &before);
     world.run_until(2_000 * MILLIS).unwrap();

@@ -3,6 +3,7 @@
 use contract::node::names::{A, B, C};
 use figures::annotations::{Annotations, Events};
 use simulator::printed::Printed;
+use simulator::trace::What;
 
 pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
     match id {
@@ -16,7 +17,15 @@ pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
 fn two_leaders(run: &Events) -> Option<Annotations> {
     let sends = run.sends();
     let unheard = sends.on_link(A, B).containing("LogRequest").last();
+    let (first, second) =
+        (sends.on_link(A, B).nth(0), sends.on_link(B, C).containing("VoteRequest"));
+    let facts = run.at(B).matching(|record| matches!(record.what, What::Facts { .. }));
+    let asked_at = second.time()?;
     let annotations = Annotations::new()
+        .label(&first, &format!("elect me in term {}?", term(&first)?))
+        .label(&second, &format!("elect me in term {}?", term(&second)?))
+        // The partition's line runs where this label would stand.
+        .label(&facts.matching(|record| record.at == asked_at).last(), "")
         .omit(&sends.containing("Log").without(&unheard))
         .omit(&sends.on_link(A, C))
         .omit(&sends.on_link(B, A).containing("VoteRequest"))
@@ -44,5 +53,5 @@ fn two_round_trips(run: &Events) -> Option<Annotations> {
 /// Returns the term in a packet.
 fn term(packet: &Events) -> Option<u64> {
     let packet = Printed::parse(packet.value()?).ok()?;
-    packet.find_field("term")?.number()
+    packet.find_field("term").or(packet.find_field("c_term"))?.number()
 }

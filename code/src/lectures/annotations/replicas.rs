@@ -116,7 +116,8 @@ fn concurrent_writes(run: &Events) -> Option<Annotations> {
         .omit(&run.requests())
         .omit(&run.deliveries())
         .instant(&late, &ignored(&late, &kept)?);
-    let annotations = with_each(annotations, &run.sends(), Annotations::label, pair)?;
+    let write = |send: &Events| Some(format!("set x to {}", pair(send)?));
+    let annotations = with_each(annotations, &run.sends(), Annotations::label, write)?;
     let stores = run.stores().without(&run.at(A)).without(&run.at(D));
     with_each(annotations, &stores, Annotations::record, pair)
 }

@@ -5,6 +5,7 @@
 
 mod clearer;
 mod excerpt;
+mod marks;
 mod stories;
 mod topics;
 
@@ -123,7 +124,7 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
     let (story, annotations) = if ABOUT_TIME.contains(&mutant.name) {
         (story, Annotations::new().with_axis())
     } else {
-        (without_time(&story), Annotations::new())
+        (without_time(&story), marks::of(mutant.name, &part.trace, &mut style))
     };
     style.marked = wrong_results(&part, &style.marked);
     let caption = format!("{}. {story}{}", capitalised(mutant.bug), part.left_out);
@@ -144,10 +145,10 @@ fn without_time(sentence: &str) -> String {
     let Some((before, after)) = sentence.split_once(" ms") else { return sentence.to_owned() };
     assert!(!after.contains(" ms"), "{sentence:?} has several times");
     let before = before.trim_end_matches(char::is_numeric);
-    match before.strip_suffix(" at ") {
-        Some(start) => format!("{start}{after}"),
-        None if before == "At " => capitalised(after.trim_start_matches([',', ' '])),
-        None => panic!("{sentence:?} is about time"),
+    match (before.strip_suffix(" at "), before.strip_suffix("At ")) {
+        (Some(start), _) => format!("{start}{after}"),
+        (_, Some(start)) => start.to_owned() + &capitalised(after.trim_start_matches([',', ' '])),
+        _ => panic!("{sentence:?} is about time"),
     }
 }
 

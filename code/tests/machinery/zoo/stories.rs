@@ -2,7 +2,7 @@
 //! They are written by hand, so compare a caption with its figure whenever that changes.
 
 /// The name of a mutant, and the text that follows the description of its bug.
-const STORIES: [(&str, &str); 16] = [
+const STORIES: [(&str, &str); 18] = [
     (
         "framing-one-message-a-piece",
         "A sends alfa and bravo in one chunk, each after four bytes that give its length. B delivers alfa, but never bravo.",
@@ -54,6 +54,14 @@ const STORIES: [(&str, &str); 16] = [
         "position-loser-forgotten",
         "Both a1 and b1 are proposed for position 1, which consensus instance 1 gives to a1. B does not propose b1 for \
          position 2, so no node ever delivers it.",
+    ),
+    (
+        "raft-vote-in-memory",
+        "B votes for both A and C, so term 1 has two leaders.",
+    ),
+    (
+        "two-phase-tells-before-it-writes",
+        "A commits, but the coordinator recovers without that decision, and makes B abort.",
     ),
     (
         "raft-reads-without-waiting",

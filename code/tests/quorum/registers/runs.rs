@@ -187,25 +187,31 @@ fn recorded_local_copies_converge_and_lose_an_edit() {
         let is_text = |part: &Printed| part.text().starts_with('"');
         printed.first(&is_text).unwrap().string().unwrap()
     };
+    let stamped = |update: &Events| {
+        let printed = Printed::parse(update.value().unwrap()).unwrap();
+        let stamp = printed.find_field("stamp").unwrap().text();
+        format!("{} {stamp}", appointment(update))
+    };
+    let winner = stamped(&run.at(B).sends().containing("Update"));
+    assert_eq!(winner, "Dentist 11:00 (1, B)");
     let mut annotations = Annotations::new()
         .omit(&run.deliveries())
         .omit(&run.timeouts())
         .omit(&run.requests().containing("Get"))
         .omit(&run.sends().containing("Ack"));
-    for (node, edit) in [(A, "new title"), (B, "new time")] {
+    for node in [A, B] {
         let updates = run.at(node).sends().containing("Update");
         let read = appointment(&run.at(node).deliveries().last());
         assert_eq!(read, "Dentist 11:00");
         annotations = annotations
             .omit(&updates.nth(0))
-            .label(&updates.last(), edit)
-            .record(&run.at(node).requests().nth(0), &appointment(&updates))
-            .record(&run.at(node).receipts().containing("Update"), &read);
+            .label(&updates.last(), &stamped(&updates))
+            .record(&run.at(node).requests().nth(0), &stamped(&updates))
+            .record(&run.at(node).receipts().containing("Update"), &winner);
     }
-    let names = ["phone", "laptop"].map(String::from).to_vec();
-    let caption = "Both devices edit “Dentist 9:00” while disconnected. They converge on the \
-                   laptop's version, so the phone's new title is lost.";
-    let style = Style { names, ..style() };
+    let caption = "A and B both overwrite “Dentist 9:00” while disconnected. Both keep the value \
+                   with the greater timestamp, (1, B), so A's edit is lost.";
+    let style = Style { width: 34, ..style() };
     golden::check_figure("copies-converge", caption, &trace, &style, &annotations);
 }
 

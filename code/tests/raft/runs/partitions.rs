@@ -103,7 +103,8 @@ fn draw(name: &str, node: Raft<Word>, faults: &[Fault], says: [&str; 2], cut: &s
     let mut world = world(0, plain(), faults.to_vec());
     world.run_until(CUT + 1).unwrap();
     let links = framed(&format!("{name}-links"), &board::links(&world.trace().text(), D), cut);
-    let logs = steps(name, "Two runs are shown 20 seconds later.", &both);
+    let logs =
+        steps(name, "The logs 20 seconds later: only with the quorum check is b committed.", &both);
     golden::check(&format!("{name}.html"), &(links + &logs));
 }
 
@@ -113,7 +114,7 @@ fn recorded_a_leader_that_hears_nothing_must_step_down() {
         "In basic Raft, D is still the leader. B's message b has reached no log.",
         "With the quorum check and pre-vote, D has stepped down, and its successor has committed b.",
     ];
-    let caption = "Every link towards D has failed.";
+    let caption = "Every link towards D has failed. Its heartbeats prevent elections, but it hears no acknowledgements.";
     draw("raft-deaf-leader", plain(), &deaf_leader(), says, caption);
 }
 
@@ -123,6 +124,6 @@ fn recorded_pre_vote_protects_a_leader_without_a_quorum() {
         "With pre-vote alone, no election starts, and b is stuck on two of the five nodes.",
         "With the quorum check as well, D has stepped down, and its successor has committed b.",
     ];
-    let caption = "E has crashed, and D has lost its links to A and C.";
+    let caption = "E has crashed, and D has lost its links to A and C. The leader reaches only B, which is no quorum.";
     draw("raft-one-follower", pre_vote(), &one_follower(), says, caption);
 }

@@ -39,8 +39,8 @@ fn recorded_three_messages_of_one_term() {
     assert!(run.pass(A, B).unwrap());
     assert!(run.find(B, A, "ack: 3").is_some(), "B's acknowledgement of m3 is in flight");
     assert_eq!(logs(&run)[0].commit_length, Some(2));
-    let caption = "Each entry shows its message and its term. A quorum has m3, but A has not \
-                   committed it, because B's acknowledgement is still in flight.";
+    let caption = "Each entry shows its message and its term. The entry m3 is not yet committed: \
+                   A and B have it, but B's acknowledgement has not reached the leader.";
     golden::check("raft-logs.html", &figure("raft-logs", caption, &logs(&run)));
 }
 

@@ -178,7 +178,7 @@ fn a_cycle_is_drawn() {
     };
     let call = |index| format!("T{}", index + 1);
     let steps = steps(Store::Registers, &edges, call, |index| texts[index].to_string());
-    let caption = "T1 and T2 both read that Anna and Ben are on call (value 1). Each then takes one of them off call (value 2).";
+    let caption = "T1 and T2 both read that Anna and Ben are on call (value 1). Each takes one off call (value 2), so each must precede the other: no serial order exists.";
     let html = figure("txn-on-call", caption, "write skew", &steps);
     golden::check("txn-on-call.html", &html);
 }
