@@ -2,7 +2,7 @@
 //!
 //! `cargo book run R4.3` shows one, and the pages show their pictures. The lecture's drawings have
 //! no time scale. Here one unit of a drawing is 10 ms, so that the smallest relevant difference, a
-//! tenth of a unit, is 1 ms.
+//! tenth of a unit, is 1 ms. Some packets are delayed further, so that their arrows clear the labels.
 //!
 //! Each run has the name under which the lectures draw it:
 //!

@@ -56,14 +56,14 @@ fn finally<N: Node + Layer<Implements = SharedText>>(trace: &Trace<N>, node: Nod
     shown.next().unwrap_or_default()
 }
 
-/// Draws a run in which these nodes end up with a wrong text.
-fn draw<N: Node>(name: &str, caption: &str, trace: &Trace<N>, wrong: &[NodeId]) {
-    let trace = trace.text();
-    let shown = Events::of(&trace).deliveries();
-    let mark = |marks: Annotations, &node| marks.wrong(&shown.at(node).last());
-    let annotations = wrong.iter().fold(Annotations::new(), mark);
-    let style = Style { label: shared_label, width: 34, ..Style::default() };
-    golden::check_figure(name, caption, &trace, &style, &annotations);
+fn style() -> Style {
+    Style { label: shared_label, width: 34, ..Style::default() }
+}
+
+/// Marks the last texts of these nodes as wrong.
+fn wrong_at(trace: &Trace<distsys::sim::Text>, nodes: &[NodeId]) -> Annotations {
+    let shown = Events::of(trace).deliveries();
+    nodes.iter().fold(Annotations::new(), |marks, &node| marks.wrong(&shown.at(node).last()))
 }
 
 /// A inserts x, deletes it and inserts y; B deletes x.
@@ -87,7 +87,9 @@ fn recorded_an_identifier_that_is_used_again_makes_two_texts_of_one() {
     assert!(shared_text::convergence(&trace).is_err());
     let caption = "The y gets the identifier that x had, so B's deletion of x removes the y at A. At B, the y \
                    arrives last and stays.";
-    draw("text-identifier-used-again", caption, &trace, &[A]);
+    let trace = trace.text();
+    let marks = wrong_at(&trace, &[A]);
+    golden::check_figure("text-identifier-used-again", caption, &trace, &style(), &marks);
     let repaired = playing(Text::new().over(causal!()), &USED_AGAIN, &script);
     assert_eq!([A, B].map(|node| finally(&repaired, node)), ["y", "y"]);
 }
@@ -112,7 +114,9 @@ fn recorded_between_two_equal_positions_one_delete_removes_two_characters() {
     assert!(why.contains("which should give \"xb\", but it shows \"b\""), "{why}");
     let caption = "Both a and b are at 0.5, so the x between them gets the same identifier as a. \
                    When B deletes a, x disappears with it.";
-    draw("text-equal-positions", caption, &trace, &[A, B]);
+    let trace = trace.text();
+    let marks = wrong_at(&trace, &[A, B]);
+    golden::check_figure("text-equal-positions", caption, &trace, &style(), &marks);
     let repaired = playing(Text::new().over(causal!()), &requests, &script);
     assert_eq!([A, B].map(|node| finally(&repaired, node)), ["xb", "xb"]);
     assert_eq!(shared_text::own_edits(&repaired), Ok(()));

@@ -55,10 +55,7 @@ const STORIES: [(&str, &str); 18] = [
         "Both a1 and b1 are proposed for position 1, which consensus instance 1 gives to a1. B does not propose b1 for \
          position 2, so no node ever delivers it.",
     ),
-    (
-        "raft-vote-in-memory",
-        "B votes for both A and C, so term 1 has two leaders.",
-    ),
+    ("raft-vote-in-memory", "B votes for both A and C, so term 1 has two leaders."),
     (
         "two-phase-tells-before-it-writes",
         "A commits, but the coordinator recovers without that decision, and makes B abort.",
