@@ -2,10 +2,10 @@
 
 mod copy;
 mod doubts;
+mod next;
 mod opting_in;
 mod out_of_git;
 mod overview;
-mod python;
 mod questions;
 mod record;
 mod selection;
@@ -85,8 +85,10 @@ pub fn run_asking(
     note_folder(project, &name, before.is_empty(), &record)?;
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
+    let next = if listed.is_ok() { next::lines(project, &name, &record) } else { Vec::new() };
     let ending =
-        [exposed::warnings(project)?, overview::lines(project, &name, &before, &record)?].concat();
+        [next, exposed::warnings(project)?, overview::lines(project, &name, &before, &record)?]
+            .concat();
     if let Err(error) = listed {
         bail!("{}", [vec![format!("{error:#}")], report, ending].concat().join("\n"));
     }

@@ -4,6 +4,7 @@ pub mod book_toml;
 pub mod command;
 mod editor;
 pub mod import;
+pub mod links;
 pub mod mdbook;
 pub mod offers;
 pub mod pyodide;

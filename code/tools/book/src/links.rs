@@ -10,20 +10,19 @@ use front::project::{Project, clean};
 use notes::dialects::{formulas, masked, visible};
 use notes::document::Link;
 use notes::page::Page;
+use notes::problem::Problem;
 use pages::index::zoo::{Listing, Zoo};
 use pages::read::generated;
 use pages::read::{Vault, dialects};
 
-use crate::CheckResult;
-
 /// Files and folders of the built notebook that are not in `src/`.
-const BUILT: [&str; 5] = ["index.html", "print.html", book::offers::DECK, "pdf", "bundles"];
+const BUILT: [&str; 5] = ["index.html", "print.html", crate::offers::DECK, "pdf", "bundles"];
 
 /// The pages with the ids that a link into each can name.
 type Ids<'a> = BTreeMap<&'a Path, Vec<String>>;
 
-/// Follows the links of all `pages`.
-pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
+/// Follows the links of all `pages`, and returns the number of those that lead somewhere, and the problems of the others.
+pub fn check(project: &Project, pages: &[Page]) -> Result<(usize, Vec<Problem>)> {
     // The check of the registry reports a zoo that cannot be read.
     let mut zoo = Zoo::read(project).ok();
     let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
@@ -69,7 +68,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
             }
         }
     }
-    Ok(CheckResult::Counted(passed, problems))
+    Ok((passed, problems))
 }
 
 /// Returns whether a link has neither a scheme nor a path from the root of its server.
@@ -95,6 +94,9 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
         Some(ids) if is_no_id || ids.contains(&id) => Ok(()),
         Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
         None if is_api_documentation(project, &to) => Ok(()),
+        None if to.is_dir() => Err(format!(
+            "the link to {target} leads to a folder without a listed page: add a README.md there, or link to one of its files"
+        )),
         None if !to.is_file() => Err(format!("the link to {target} leads nowhere")),
         None if to.starts_with(project.src()) && to.extension() == Some("md".as_ref()) => {
             Err(format!("the link to {target} leads to a page that SUMMARY.md does not list"))
@@ -127,8 +129,8 @@ mod tests {
 
     fn problems(files: &[(&str, &str)]) -> Vec<String> {
         let fixture = Fixture::new(files);
-        let result = check(fixture.project(), &fixture.pages()).unwrap();
-        result.problems().iter().map(ToString::to_string).collect()
+        let (_, problems) = check(fixture.project(), &fixture.pages()).unwrap();
+        problems.iter().map(ToString::to_string).collect()
     }
 
     #[test]

@@ -169,7 +169,10 @@ const notebookProgress = (() => {
         const inTables = isStart ? [...main.querySelectorAll(/** @type {"a"} */ ("td > a[href]"))] : [];
         const isSection = (/** @type {HTMLAnchorElement} */ link) => !link.hash && /^\d+\.\d/.test(link.textContent ?? "");
         for (const link of inTables.filter((link) => link.hash.startsWith("#exercise-"))) {
-            mark(link, link.hash.slice("#exercise-".length) in solved ? "✓" : "", "solved");
+            const number = link.hash.slice("#exercise-".length);
+            // An owner's answer is ticked under its page, and the course's exercise under the number alone.
+            const isOwn = link.closest("tr")?.previousElementSibling?.firstElementChild?.textContent === number;
+            mark(link, (isOwn ? `${pageOf(link.href)}#${number}` : number) in solved ? "✓" : "", "solved");
         }
         for (const link of [...links(), ...inTables.filter(isSection)]) {
             const to = pageOf(link.href);

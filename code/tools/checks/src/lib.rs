@@ -11,7 +11,6 @@ pub mod generated;
 pub mod house_rules;
 #[cfg(test)]
 mod layout;
-mod links;
 mod marks;
 mod misfits;
 mod modules;
@@ -43,7 +42,7 @@ use notes::include;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
-use pages::index::public::doubts;
+use pages::index::public::{doubts, uncommitted};
 use pages::steps::diagrams;
 pub use parts::Part;
 use snippets::Snippet;
@@ -123,7 +122,7 @@ fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &
 }
 
 fn snippets_of(project: &Project, page: &Page) -> Vec<Snippet> {
-    snippets::snippets_of(&page.with_includes(project))
+    snippets::snippets_of(&page.shown(project))
 }
 
 /// Returns the snippets that are marked as Rust, and the places of the blocks without a language, which rarely are.
@@ -143,11 +142,22 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
         anyhow::Ok(CheckResult::Checked(doubts.collect()))
     });
     sum.add("diagrams", || {
-        let checked = pages.iter().map(|page| diagrams::check(&page.with_includes(project)));
+        let checked = pages.iter().map(|page| diagrams::check(&page.shown(project)));
         let (passed, problems): (Vec<_>, Vec<_>) = checked.unzip();
         anyhow::Ok(CheckResult::Counted(passed.iter().sum(), problems.concat()))
     });
-    sum.add("links", || links::check(project, pages));
+    sum.add("links", || {
+        book::links::check(project, pages)
+            .map(|(passed, problems)| CheckResult::Counted(passed, problems))
+    });
+    let in_clone = pages
+        .iter()
+        .flat_map(|page| uncommitted::of_page(project, &page.document(), &page.shown(project)));
+    let in_clone: Vec<_> = in_clone.collect();
+    if !in_clone.is_empty() {
+        sum.add("files of your programs", || anyhow::Ok(CheckResult::Checked(in_clone)));
+    }
+    pages::output::exercise::unrun_notes(project).iter().for_each(|note| println!("{note}"));
 }
 
 /// Checks a copy with hidden solutions, PDFs included, and nothing else.

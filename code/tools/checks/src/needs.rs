@@ -20,7 +20,7 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
             "--thorough" => (mode == Mode::Thorough, ""),
             "mdBook" => (is_installed("mdbook"), " on the PATH"),
             "Node" => (is_installed("node"), " on the PATH"),
-            "Python" => (front::script::Python::find().is_ok(), " 3 on the PATH"),
+            "Python" => (pages::steps::runs::interpreter::Python::find().is_ok(), " 3 on the PATH"),
             "curl" => (is_installed("curl"), " on the PATH"),
             "git" => (is_installed("git"), " on the PATH"),
             "the releases" => (has_releases(), " in git's history"),

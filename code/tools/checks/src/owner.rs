@@ -9,7 +9,7 @@ use pages::index::outline::Outline;
 use pages::output::cards::{self, Card};
 use paper::deck;
 
-use super::{coverage, links, registry};
+use super::{CheckResult, coverage, registry};
 use crate::tables;
 
 /// The ids under which readers and Anki have stored the course's cards.
@@ -90,7 +90,10 @@ fn write(copy: &Fixture, name: &str, text: &str) {
 /// Returns the problems that the checks of the pages find.
 fn problems(copy: &Fixture) -> Vec<String> {
     let (project, pages) = (copy.project(), copy.pages());
-    let checks = [coverage::check, links::check];
+    let links = |project: &_, pages: &_| {
+        book::links::check(project, pages).map(|(_, problems)| CheckResult::Checked(problems))
+    };
+    let checks = [coverage::check, links];
     let results = checks.map(|check| check(project, &pages).unwrap());
     let mut all = tables::check(project).unwrap().1;
     for result in [registry::check(project).unwrap()].into_iter().chain(results) {

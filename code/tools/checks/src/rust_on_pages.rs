@@ -54,7 +54,7 @@ impl Tester<'_> {
     /// Tests the snippets, the programs to edit and the runs on these pages.
     fn test(&self, pages: &[Page]) -> Result<CheckResult> {
         let mut outcome = self.snippets(pages)?;
-        let whole: Vec<_> = pages.iter().map(|page| page.with_includes(self.project)).collect();
+        let whole: Vec<_> = pages.iter().map(|page| page.shown(self.project)).collect();
         outcome.problems.extend(own_crate::uncompiled(self.project, &whole, self.crates)?);
         // Also with DISTSYS_FRESH, because the house rules run each recorded program again.
         let recorded = Recorded::Counts;

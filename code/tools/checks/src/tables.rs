@@ -2,7 +2,7 @@
 //! the files of measurements, the names of the cards, and the steps of the builders' projects.
 //!
 //! The built notebook gets its tables from the preprocessor. So in a notebook with an owner's work, the course's files
-//! are neither rewritten nor checked, and only the names of the owner's cards are stored.
+//! are neither rewritten nor checked, and only the names of the owner's cards and the table of their exercises are stored.
 
 mod file;
 mod readme;
@@ -16,7 +16,7 @@ use notes::document::Document;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::glossary;
-use pages::output::cards;
+use pages::output::{cards, exercise_index};
 use pages::read::generated::{self, Block};
 use pages::steps::tables;
 
@@ -109,7 +109,11 @@ fn compare_own(project: &Project) -> Result<Vec<File>> {
         );
     }
     let (name, wanted) = cards::compare_own(project)?;
-    Ok(vec![File::whole(project, name, wanted, false)?])
+    let mut files = vec![File::whole(project, name, wanted, false)?];
+    if let Some(wanted) = exercise_index::wanted(project)? {
+        files.push(File::whole(project, exercise_index::FILE, wanted, false)?);
+    }
+    Ok(files)
 }
 
 /// Returns whether a committed table of the introduction links to a page of the owner.

@@ -31,6 +31,17 @@ pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
     examples
 }
 
+/// Returns the name and the main file of the example with which some words begin: with or without `.rs`, and with hyphens or
+/// underscores.
+pub fn named_in(project: &Project, words: &str) -> Option<(String, PathBuf)> {
+    let name = words.split_whitespace().next()?;
+    let name = name.strip_suffix(".rs").unwrap_or(name);
+    let all = all(project);
+    let is_alike = |example: &String| example.replace('-', "_") == name.replace('-', "_");
+    let alike = || all.iter().find(|(example, _)| is_alike(example));
+    all.iter().find(|(example, _)| example == name).or_else(alike).cloned()
+}
+
 /// Fails if two examples have this name, because Cargo would write both programs to one file.
 pub fn check_unique(project: &Project, name: &str) -> Result<(), String> {
     let files = all(project).into_iter().filter(|(other, _)| other == name);

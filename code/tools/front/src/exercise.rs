@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use std::process::{self, Command};
 
 use crate::compile::{compile, print};
-use crate::course::{Exercises, RUNS};
+use crate::course::{Course, EXERCISES_OF_THE_COURSE, Exercise, Exercises, RUNS, is_of_the_course};
 use crate::examples;
 use crate::list;
 use crate::owner;
+use crate::programs;
 use crate::project::Project;
-use crate::script::{Python, Script};
 use crate::seed::seed;
 
 /// Exit status with which the program of an exercise asks for features that were not compiled.
@@ -19,62 +19,54 @@ const NEEDS_MORE: i32 = 99;
 /// Environment variable that names the only mutant to compile.
 const ONLY: &str = "DISTSYS_ONLY_MUTANT";
 
-/// Lists all exercises, or runs the one that the first argument names.
+/// Lists all exercises, or runs the one that the first argument names. The preprocessor knows the owner's.
 pub(crate) fn exercise(project: &Project, arguments: &[OsString]) -> Result<(), String> {
-    let Some((number, options)) = arguments.split_first() else {
-        return list::exercises(project);
+    let course = Course::read(project)?;
+    let exercises = &course.exercises;
+    let has_own = exercises.all.iter().any(|exercise| !exercise.is_of_the_course())
+        || course.pages.iter().any(|page| !is_of_the_course(&format!("src/{page}")));
+    let of_owner = || programs::tool("pages", "exercise", arguments);
+    let Some((name, options)) = arguments.split_first() else {
+        list::exercises(&course);
+        return if has_own { of_owner() } else { Ok(()) };
     };
-    let number = number.to_string_lossy();
-    let exercises = Exercises::read(project)?;
-    let last = exercises.all.last().map_or(0, |last| last.number);
-    let number: u32 = number
-        .parse()
-        .map_err(|_| format!("an exercise has a number from 1 to {last}, not \"{number}\""))?;
-    let exercise = exercises.find(number);
-    let programs = examples::all(project).into_iter().map(|(name, _)| name);
-    let programs: Vec<_> =
-        programs.filter(|name| examples::exercise_of(name) == Some(number)).collect();
-    match Script::of_exercise(project, &exercises, number) {
-        Ok(Some(script)) if programs.is_empty() => return in_python(project, script, options),
-        Err(error) if programs.is_empty() => return Err(error),
-        Ok(Some(script)) => eprintln!(
-            "note: exercise {number} has a program in Rust, which comes first. To run yours, type `python3 main.py` in {}.",
-            project.name_of(script.folder())
-        ),
-        _ => {}
-    }
-    let exercise = exercise.ok_or_else(|| {
-        format!("there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`")
-    })?;
-    let options = with_seed(options, seed(project)?.as_deref());
-    if programs.iter().any(|name| examples::is_of_the_course(name)) {
-        return of_the_course(project, number, &options);
-    }
-    match programs.as_slice() {
-        [name] => {
-            let mut program = Command::new(compile(project, &["--example", name], &[])?);
-            program.args(options);
-            process::exit(print(program)?)
+    let name = name.to_string_lossy();
+    match name.parse().ok().and_then(|number| exercises.find(number)) {
+        Some(Exercise { number: number @ 1..=EXERCISES_OF_THE_COURSE, .. }) => {
+            for Exercise { page, .. } in
+                exercises.answers.iter().filter(|own| own.number == *number)
+            {
+                eprintln!(
+                    "note: this is the course's exercise {number}. `cargo book exercise` lists the command for yours, in src/{page}."
+                );
+            }
+            of_the_course(project, *number, &with_seed(options, seed(project)?.as_deref()))
         }
-        [] => Err(format!(
-            "exercise {number} (src/{}:{}) has no program; to give it one, write code/my_code/examples/ex{number}_NAME.rs, or ex{number}/main.py beside its page",
-            exercise.page, exercise.line
-        )),
-        all => Err(format!("exercise {number} has several programs: {}", all.join(", "))),
+        _ if has_own || project.root().join(&*name).is_file() => of_owner(),
+        _ => Err(no_such(&name, exercises)),
     }
 }
 
-/// Runs an owner's exercise in Python. Any `options` replace the arguments that its page gives it.
-fn in_python(project: &Project, mut script: Script, options: &[OsString]) -> Result<(), String> {
-    let python =
-        Python::find().map_err(|why| format!("{}: {why}", project.name_of(&script.file)))?;
-    if !options.is_empty() {
-        script.arguments.clear();
+/// Returns the message for a name that no exercise has.
+pub fn no_such(name: &str, exercises: &Exercises) -> String {
+    let last = exercises.all.last().map_or(0, |last| last.number);
+    match name.parse::<u32>() {
+        Ok(number) => format!(
+            "there is no exercise {number}: no page in SUMMARY.md has the heading `### Exercise {number}`"
+        ),
+        Err(_) => format!(
+            "an exercise has a number from 1 to {last}, or the path that `cargo book exercise` lists, not \"{name}\""
+        ),
     }
-    let mut program = python.command(&script);
-    // Only the course's programs are known to take a teacher's seed.
-    program.args(with_seed(options, None));
-    process::exit(print(program)?)
+}
+
+/// Compiles an owner's example, and returns its command with these options and the teacher's seed.
+pub fn example(project: &Project, name: &str, options: &[OsString]) -> Result<Command, String> {
+    let (name, _) =
+        examples::named_in(project, name).ok_or(format!("there is no example {name}"))?;
+    let mut program = Command::new(compile(project, &["--example", &name], &[])?);
+    program.args(with_seed(options, seed(project)?.as_deref()));
+    Ok(program)
 }
 
 /// Runs one of the course's exercises. Unlike `cargo run --example`, this compiles only the exercise's own topic.
@@ -149,7 +141,7 @@ pub(crate) fn run_of_a_lecture(project: &Project, arguments: &[OsString]) -> Res
 
 /// Returns the options, with the teacher's seed if they contain none. Drops a leading `--`, which
 /// cargo itself requires.
-fn with_seed(options: &[OsString], seed: Option<&str>) -> Vec<OsString> {
+pub fn with_seed(options: &[OsString], seed: Option<&str>) -> Vec<OsString> {
     let names_seed = |option: &OsString| option.to_string_lossy().starts_with("--seed");
     let options = options.strip_prefix(&[OsString::from("--")]).unwrap_or(options);
     let mut options = options.to_vec();

@@ -85,7 +85,7 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Result<Option<&'stati
         ("new", _) => return Ok(Some(&NEW)),
         ("exercise", Some(number @ 1..=EXERCISES_OF_THE_COURSE)) => format!("exercise-{number:02}"),
         // An owner's exercise has a program that answers for itself.
-        ("exercise", Some(_)) if arguments.iter().any(is_flag) => return Ok(None),
+        ("exercise", _) if arguments.iter().skip(1).any(is_flag) => return Ok(None),
         _ => command.into_owned(),
     };
     let text = TEXTS.iter().find(|(known, _)| **known == name).map(|(_, text)| *text);

@@ -7,7 +7,7 @@ pub mod course;
 pub mod examples;
 pub mod exercise;
 mod help;
-mod list;
+pub mod list;
 pub mod names;
 pub mod owner;
 pub mod programs;
@@ -15,7 +15,6 @@ pub mod project;
 // Only this file, because every command would wait for a dependency on `templates`.
 #[path = "../../../grader/templates/src/python.rs"]
 pub mod python;
-pub mod script;
 mod seed;
 
 use std::ffi::OsString;

@@ -1,28 +1,31 @@
 //! The list that `cargo book exercise` prints.
 
-use crate::course::{Course, Exercise};
-use crate::project::Project;
-use crate::script::Script;
+use crate::course::{Chapter, Course, Exercise};
 
-/// Prints a line for each exercise, with its command, or with its page if it has no program.
-pub(crate) fn exercises(project: &Project) -> Result<(), String> {
-    let course = Course::read(project)?;
-    let exercises = &course.exercises;
-    for (Exercise { page, line, .. }, what) in &exercises.duplicates {
+/// Prints a line for each of the course's exercises, with its command.
+pub(crate) fn exercises(course: &Course) {
+    for (Exercise { page, line, .. }, what) in &course.exercises.duplicates {
         eprintln!("warning: src/{page}:{line}: {what}");
     }
-    println!("{:>2}  {:>7}  {:<50} {:<12} Command", "", "Chapter", "Exercise", "Kind");
-    for exercise in &exercises.all {
+    print_line(["", "Chapter", "Exercise", "Kind", "Command"]);
+    for exercise in course.exercises.all.iter().filter(|exercise| exercise.is_of_the_course()) {
         let Exercise { number, kind, title, page, .. } = exercise;
-        let chapter = course.chapter_of(page).map(|it| it.number.to_string()).unwrap_or_default();
-        let has_program = exercise.program(project).is_some()
-            || Script::of_exercise(project, exercises, *number) != Ok(None);
-        let command = if has_program {
-            format!("cargo book exercise {number}")
-        } else {
-            format!("(no program; see src/{page})")
-        };
-        println!("{number:>2}  {chapter:>7}  {title:<50} {kind:<12} {command}");
+        let command = format!("cargo book exercise {number}");
+        print_row(Some(*number), course.chapter_of(page), [title, kind, &command]);
     }
-    Ok(())
+}
+
+/// Prints the line of one exercise.
+pub fn print_row(
+    number: Option<u32>,
+    chapter: Option<&Chapter>,
+    [title, kind, command]: [&str; 3],
+) {
+    let [number, chapter] = [number, chapter.map(|chapter| chapter.number)]
+        .map(|number| number.map(|number| number.to_string()).unwrap_or_default());
+    print_line([&number, &chapter, title, kind, command]);
+}
+
+fn print_line([number, chapter, title, kind, command]: [&str; 5]) {
+    println!("{number:>2}  {chapter:>7}  {title:<50} {kind:<12} {command}");
 }

@@ -8,6 +8,7 @@ use front::course::listed_pages;
 use front::project::Project;
 use walkdir::WalkDir;
 
+use crate::dialects::visible;
 use crate::document::Document;
 use crate::include::Expanded;
 
@@ -64,6 +65,11 @@ impl Page {
             text.pop();
         }
         Document::with_includes(&self.name, text, includes)
+    }
+
+    /// Returns the page with its includes, but without its front matter and comments. Only this part is ever run.
+    pub fn shown(&self, project: &Project) -> Document {
+        visible(&self.with_includes(project))
     }
 }
 

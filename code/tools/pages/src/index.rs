@@ -1,6 +1,7 @@
 //! What the pages need to know of each other: the facts of each, joined in the [`outline`].
 
 pub mod code_hash;
+pub mod exercises;
 pub(crate) mod facts;
 pub mod glossary;
 pub mod imported;
@@ -10,7 +11,6 @@ pub mod outline;
 pub mod placements;
 pub mod public;
 pub(crate) mod questions;
-pub(crate) mod scripts;
 pub mod small_zoo;
 pub mod sources;
 pub(crate) mod withheld;

@@ -1,17 +1,23 @@
-//! The preprocessor as a program, which book.toml names.
+//! The preprocessor as a program, which book.toml names. `cargo book exercise` asks it about an owner's exercises.
 
 use std::process::ExitCode;
 
 use anyhow::Error;
 use front::project::Project;
-use pages::output::preprocess;
+use pages::output::{exercise, preprocess};
 
 fn main() -> ExitCode {
-    // mdBook asks `supports RENDERER` where book.toml lists no renderers.
-    if std::env::args().len() > 1 {
-        return ExitCode::SUCCESS;
-    }
-    match Project::find().map_err(Error::msg).and_then(|project| preprocess::run(&project)) {
+    let arguments: Vec<_> = std::env::args_os().skip(1).collect();
+    let project = || Project::find().map_err(Error::msg);
+    let result = match arguments.split_first() {
+        None => project().and_then(|project| preprocess::run(&project)),
+        Some((command, rest)) if command == "exercise" => {
+            project().and_then(|project| exercise::run(&project, rest))
+        }
+        // mdBook asks `supports RENDERER` where book.toml lists no renderers.
+        Some(_) => Ok(()),
+    };
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error:#}");

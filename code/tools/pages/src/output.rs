@@ -2,8 +2,10 @@
 
 mod beside;
 pub mod cards;
-mod chapters;
+pub mod chapters;
 mod dead_links;
+pub mod exercise;
+pub mod exercise_index;
 #[cfg(test)]
 mod hiding_tests;
 pub mod left_out;

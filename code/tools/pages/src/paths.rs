@@ -1,7 +1,9 @@
 //! The files that several parts name, and the addresses under which pages are published.
 
+use std::fs;
 use std::path::Path;
 
+use front::course::markdown::decoded;
 use front::project::clean;
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -23,6 +25,9 @@ pub(crate) const PRIVATE_RECORD: &str = "own/private/held-back.json";
 /// The attachments of the pages that imports have held back, by their paths below `src/`. They are kept apart, because stock
 /// mdBook publishes every file below `src/`.
 pub const PRIVATE_ATTACHMENTS: &str = "own/private/attachments";
+
+/// The size in bytes above which a file is not read, because it is neither a page nor a part of one.
+const LARGEST: u64 = 4 << 20;
 
 pub(crate) fn with_slashes(path: &Path) -> String {
     path.display().to_string().replace('\\', "/")
@@ -63,4 +68,24 @@ pub fn address(file: &str) -> String {
 
 pub(crate) fn as_html(file: &str) -> String {
     file.strip_suffix(".md").map_or_else(|| file.to_owned(), |page| format!("{page}.html"))
+}
+
+/// Returns the file to which an address in the file `from` leads.
+pub(crate) fn file_at(from: &str, address: &str) -> String {
+    let mut file = decoded(address.split(['#', '?']).next().unwrap_or_default());
+    if file.ends_with('/') {
+        file += "index.html";
+    }
+    match file.strip_prefix('/') {
+        Some(from_root) => beside("src/SUMMARY.md", from_root),
+        None => beside(from, &file),
+    }
+}
+
+/// Returns the text of a file that may be a page or a part of one. Pictures and the like would take minutes to parse.
+pub fn text_in(file: &Path) -> Option<String> {
+    fs::metadata(file).ok().filter(|it| it.len() <= LARGEST)?;
+    let text = shell::read_text(file)
+        .or_else(|_| fs::read(file).map(|it| String::from_utf8_lossy(&it).into_owned()));
+    text.ok().filter(|text| !text.contains('\0'))
 }

@@ -57,14 +57,20 @@ pub fn too_long(what: &str) -> Result<String> {
 
 /// Runs a program without input, and keeps the start of its output.
 pub(crate) fn output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
-    let mut ended = whole_output_in_time(program, folder)?;
+    let mut ended = whole_output_in_time(program, None, folder)?;
     ended.said = ended.said.chars().take(KEPT).collect();
     Ok(ended)
 }
 
-/// Runs a program without input. Its output passes through a file in `folder`.
-pub fn whole_output_in_time(program: &mut Command, folder: &Path) -> Result<Ended> {
+/// Runs a program with this file as its `input`, or with none. Its output passes through a file in `folder`.
+pub fn whole_output_in_time(
+    program: &mut Command,
+    input: Option<&Path>,
+    folder: &Path,
+) -> Result<Ended> {
     let limit = limit()?;
+    let open = |file: &Path| File::open(file).with_context(|| file.display().to_string());
+    program.stdin(input.map(open).transpose()?.map_or_else(Stdio::null, Stdio::from));
     watched(program, folder, |_, spent| (spent > limit).then(|| "it".to_owned()))
 }
 
@@ -76,7 +82,7 @@ pub(crate) fn tests_in_time(tests: &mut Command, folder: &Path) -> Result<Ended>
         tests.env("RUST_TEST_THREADS", threads.to_string());
     }
     let (limit, mut readings, mut began) = (limit()?, Vec::new(), BTreeMap::new());
-    watched(tests, folder, |said, spent| {
+    watched(tests.stdin(Stdio::null()), folder, |said, spent| {
         readings.push((Instant::now(), spent));
         // A test that has just become overdue began a minute ago.
         let earlier = readings.iter().rfind(|(at, _)| at.elapsed() >= MINUTE);
@@ -105,7 +111,7 @@ fn watched(
     let path = folder.join("output.txt");
     let file = File::create(&path).with_context(|| path.display().to_string())?;
     let output = || fs::read(&path).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
-    program.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file.try_clone()?);
+    program.stdout(file.try_clone()?).stderr(file.try_clone()?);
     let child = program.env_remove("RUST_BACKTRACE").spawn();
     let mut child =
         child.with_context(|| format!("cannot start {}", program.get_program().display()))?;

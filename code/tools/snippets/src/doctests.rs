@@ -98,6 +98,18 @@ pub fn run(
     Ok(Outcome { remembered, ..outcome })
 }
 
+/// Returns the problems of the snippets that do not compile by themselves. None is run.
+pub fn compile(project: &Project, snippets: &[Snippet]) -> Result<Vec<Problem>> {
+    let unrun =
+        |snippet: &Snippet| Snippet { info: format!("{},no_run", snippet.info), ..snippet.clone() };
+    let dir = project.target().join("doctests").join(process::id().to_string());
+    fs::create_dir_all(&dir).with_context(|| dir.display().to_string())?;
+    let result = run_in(&dir, &snippets.iter().map(unrun).collect::<Vec<_>>(), &[]);
+    // A leftover folder does no harm.
+    let _ = fs::remove_dir_all(&dir);
+    result.map(|(_, problems)| problems)
+}
+
 /// Runs all these snippets. Also returns the index of each that rustdoc has passed, with its number of tests.
 fn run_afresh(
     project: &Project,
@@ -183,6 +195,8 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
         // The edition of the book may have been added after the language.
         if info.split(',').next() == Some("") {
             what += "\n    This block has no language, so it is tested as Rust. If it is not Rust, mark it as `text`.";
+        } else if said.contains("Couldn't compile the test") {
+            what += "\n    If it is only a fragment, mark it as `rust,ignore`.";
         }
         if ["`rand`", "rand::", "`gen_range`", "`gen_bool`"].iter().any(|it| said.contains(it))
             && said.contains("error[")

@@ -13,4 +13,4 @@ mod program;
 pub mod recorded;
 pub mod run_buttons;
 
-pub use doctests::{Outcome, Snippet, left_to_their_crates, run, snippets_of, test};
+pub use doctests::{Outcome, Snippet, compile, left_to_their_crates, run, snippets_of, test};

@@ -7,13 +7,16 @@ use std::path::Path;
 use anyhow::{Context as _, Error, Result};
 use front::course::{is_of_the_course, listed_pages};
 use front::project::Project;
-use pages::index::public::held_back::{HeldBack, write_private};
+use pages::index::public::held_back::{HeldBack, has_rules_among_pages, write_private};
 use pages::index::public::{Files, Names, Reason, read_for, reason_for_page, text_in};
 
+use super::overview::by_folder;
 use super::{files_below, key, listed_in, names_anew, record, summary, tree};
 
 /// The lines that imports have taken out of SUMMARY.md. They may have titles that the owner wrote.
 const UNLISTED: &str = "own/private/unlisted.txt";
+
+pub(super) const WITHOUT_REPOSITORY: &str = "This notebook is no git repository yet, so the names of the private files are in src/.gitignore, which `mdbook build` publishes. After `git init`, import again to move them.";
 
 /// Returns the folder on which an import of `name` decides anew: that one, or the held-back folder around it.
 pub(super) fn scope<'a>(record: &'a HeldBack, name: &'a str) -> &'a str {
@@ -53,9 +56,14 @@ pub(super) fn update(project: &Project, name: &str, report: &mut Vec<String>) ->
     let mut of_pages = record.clone();
     of_pages.extend(held_back.clone());
     let files = Files::of_owner(project, &mut Names::with_record(project.root(), of_pages));
+    let code = files.iter().map(|files| &files.code);
+    let of_runs: BTreeSet<_> =
+        code.flat_map(|code| code.required.iter().chain(&code.named)).collect();
     for (file, reason) in files.iter().flat_map(|files| &files.private) {
         // A program may still need an attachment that no page uses.
-        let stays = matches!(reason, Reason::Ignored | Reason::Unneeded) || is_needed(file);
+        let stays = matches!(reason, Reason::Ignored | Reason::Unneeded)
+            || is_needed(file)
+            || of_runs.contains(&format!("src/{file}"));
         if Path::new(file).starts_with(folder) && !stays {
             let end = if project.src().join(file).is_dir() && !project.src().join(file).is_symlink()
             {
@@ -70,12 +78,36 @@ pub(super) fn update(project: &Project, name: &str, report: &mut Vec<String>) ->
     record.write(project)?;
     record::sort(project, folder, &record)?;
     files?;
-    if held_back.iter().any(|file| old.entry_for(file).is_none()) {
-        report.push(format!(
-            "Git ignores what stays private in src/{folder}, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\"."
-        ));
+    report.extend(changes(folder, &all, &held_back, &old, &record));
+    if has_rules_among_pages(project) {
+        report.push(WITHOUT_REPOSITORY.into());
     }
     Ok(record)
+}
+
+/// Returns the lines that name each file which git ignores from now on, and each of `all` files that it ignores no longer.
+fn changes(
+    folder: &str,
+    all: &[String],
+    held_back: &BTreeSet<String>,
+    old: &HeldBack,
+    new: &HeldBack,
+) -> Vec<String> {
+    let kept =
+        held_back.iter().filter(|file| old.entry_for(file).is_none()).map(|file| reported(file));
+    let released =
+        all.iter().filter(|file| old.entry_for(file).is_some() && new.entry_for(file).is_none());
+    let heading = format!(
+        "Git ignores what stays private in src/{folder}, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\"."
+    );
+    let released =
+        by_folder("No longer held back, so a commit gets them:", &released.cloned().collect());
+    [by_folder(&heading, &kept.collect()), released].concat()
+}
+
+/// Returns the path under which a file is named: that of the dot folder around it, such as `.obsidian`, if there is one.
+fn reported(file: &str) -> String {
+    Files::reported(file).trim_end_matches('/').into()
 }
 
 /// Returns the owner's pages that a build publishes.

@@ -104,7 +104,8 @@ fn unseen_text<'a>(project: &Project, pages: impl Iterator<Item = &'a String>) -
         .collect()
 }
 
-fn by_folder(heading: &str, files: &BTreeSet<String>) -> Vec<String> {
+/// Returns a heading, and a line for each folder of these files; or nothing if there are none.
+pub(super) fn by_folder(heading: &str, files: &BTreeSet<String>) -> Vec<String> {
     let mut folders = BTreeMap::<_, Vec<_>>::new();
     for (folder, name) in files.iter().filter_map(|file| file.rsplit_once('/')) {
         folders.entry(folder).or_default().push(name);

@@ -1,4 +1,4 @@
-//! Chooses the files that an import copies: the pages, the attachments that these use, exercises in Python, and the rules of Git.
+//! Chooses the files that an import copies: the pages, the attachments that these use, the code of exercises, and the rules of Git.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -7,9 +7,15 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Error, Result};
 use front::course::listed_pages;
 use front::project::{Project, is_folder_of_a_tool};
-use pages::index::public::{Names, Reason, attachments, reason_for_page, text_in};
+use pages::index::exercises::{Code, is_source};
+use pages::index::public::held_back::HeldBack;
+use pages::index::public::{Files, Names, Reason, attachments, reason_for_page, text_in};
 
-use super::{files_below, is_markdown, key, named, python};
+use super::{doubts, files_below, is_markdown, key, named};
+
+/// Why code stays behind.
+const UNCLAIMED: &str =
+    "because they are private, or have no public page such as a README.md beside them";
 
 /// The files to copy, by their paths below the imported folder.
 pub(super) struct Selection {
@@ -63,10 +69,15 @@ pub(super) fn files(
     }
     let mut used = attachments(&trial, &shown)?;
     used.extend(wanted);
-    for file in python::files(&trial, name, &all, &shown)? {
-        used.extend(
-            names.reason(&key(file))?.is_none().then(|| format!("src/{name}/{}", key(file))),
-        );
+    let code = code_of(&trial, name, &all, &shown)?;
+    for file in all.iter().map(|file| key(file)) {
+        let copy = format!("src/{name}/{file}");
+        let is_wanted = code.sources.contains(&copy) || code.data.contains(&copy);
+        if code.required.contains(&copy)
+            || is_wanted && !doubts::has_telling_path(from, &file) && names.reason(&file)?.is_none()
+        {
+            used.insert(copy);
+        }
     }
     let is_needed = |file: &PathBuf| {
         let copy = format!("src/{name}/{}", key(file));
@@ -84,6 +95,17 @@ pub(super) fn files(
     });
     report.extend(not_copied(from, &others, &mut names)?);
     Ok(Selection { files: needed, for_preview })
+}
+
+/// Returns the code of the pages that are `shown`, as a build will find it. `all` files of the notes are in `src/name`.
+fn code_of(trial: &Project, name: &str, all: &[PathBuf], shown: &[String]) -> Result<Code> {
+    fs::create_dir_all(trial.src()).and_then(|()| fs::write(trial.src().join("SUMMARY.md"), ""))?;
+    let pages =
+        all.iter().map(|file| format!("{name}/{}", key(file))).filter(|file| file.ends_with(".md"));
+    let mut held_back = HeldBack::default();
+    held_back.extend(pages.filter(|page| !shown.contains(page)));
+    let mut names = Names::with_record(trial.root(), held_back);
+    Ok(Files::of_owner(&trial.with_pages(shown.to_vec()), &mut names)?.code)
 }
 
 /// Returns a warning if git ignores some of the files that public pages use.
@@ -110,6 +132,7 @@ fn not_copied(from: &Path, files: &[PathBuf], names: &mut Names) -> Result<Vec<S
     };
     for file in files.iter().filter(|file| !is_of_a_tool(file)).map(|file| key(file)) {
         let why = match names.reason(&file)? {
+            None if is_source(file.as_ref()) => UNCLAIMED,
             None => "because no public page uses them",
             Some(Reason::Dot) => continue,
             Some(reason) => reason.in_words(),
@@ -118,6 +141,11 @@ fn not_copied(from: &Path, files: &[PathBuf], names: &mut Names) -> Result<Vec<S
     }
     Ok(lists
         .into_iter()
-        .map(|(why, files)| format!("Not copied, {why}: {}.", named(&files)))
+        .map(|(why, files)| {
+            format!(
+                "Not copied, {why}: {}.",
+                if why == UNCLAIMED { files.join(", ") } else { named(&files) }
+            )
+        })
         .collect())
 }

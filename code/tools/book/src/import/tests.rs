@@ -1,3 +1,4 @@
+mod code;
 mod commits;
 
 use notes::fixture::Fixture;
@@ -44,6 +45,8 @@ fn pages_are_listed_by_number_or_as_their_index_links_them() {
     let summary = SUMMARY.replace("# Study", lines);
     let report = [
         "Git ignores what stays private in src/n, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\".",
+        "  src/n: .trash",
+        out_of_git::WITHOUT_REPOSITORY,
         "The site leaves out front matter, but a commit has it. Its keys are: title.",
         overview::FILES,
         "  src/n/img: a.png",
@@ -53,7 +56,8 @@ fn pages_are_listed_by_number_or_as_their_index_links_them() {
     ];
     let report = format!("src/SUMMARY.md lists 6 more pages of src/n.\n{}", report.join("\n"));
     assert_eq!(import(&fixture, "src/n"), (report, summary.clone()));
-    assert_eq!(import(&fixture, "src/n/"), ("src/n has no new page.".into(), summary));
+    let report = format!("src/n has no new page.\n{}", out_of_git::WITHOUT_REPOSITORY);
+    assert_eq!(import(&fixture, "src/n/"), (report, summary));
 }
 
 #[test]

@@ -109,6 +109,13 @@ impl Course {
         self.sections().find(|section| section.pages().contains(&page))
     }
 
+    /// Returns the title that SUMMARY.md gives a page below `src/`.
+    pub fn title_of(&self, page: &str) -> Option<&str> {
+        let section = self.section_of(page)?;
+        let further = section.more.iter().find(|(_, other)| other == page);
+        Some(further.map_or(&section.title, |(title, _)| title))
+    }
+
     /// Returns the chapter of a page below `src/`.
     pub fn chapter_of(&self, page: &str) -> Option<&Chapter> {
         self.chapters.iter().find(|chapter| chapter.pages().contains(&page))

@@ -68,6 +68,8 @@ impl Exercise {
 pub struct Exercises {
     /// One exercise for each number, in ascending order.
     pub all: Vec<Exercise>,
+    /// Exercises on the owner's pages whose number is taken, such as their answers to the course's.
+    pub answers: Vec<Exercise>,
     /// Exercises on the course's pages whose number is taken, each with a message that names the other one.
     pub duplicates: Vec<(Exercise, String)>,
 }
@@ -95,7 +97,9 @@ impl Exercises {
         for exercise in found {
             match exercises.all.last().filter(|first| first.number == exercise.number) {
                 // An owner's sheet may count from 1. Such a number counts only on its page.
-                Some(_) if !is_of_the_course(&format!("src/{}", exercise.page)) => {}
+                Some(_) if !is_of_the_course(&format!("src/{}", exercise.page)) => {
+                    exercises.answers.push(exercise)
+                }
                 Some(Exercise { number, page, line, .. }) => {
                     let what = format!(
                         "there is already an exercise {number}, at src/{page}:{line}; the next free number is {free}"

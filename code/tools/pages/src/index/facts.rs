@@ -5,6 +5,7 @@ use front::course::{Exercise, Stated};
 use notes::document::Document;
 use notes::problem::Problem;
 
+use super::exercises::Mentions;
 use super::glossary::{self, Term};
 use super::opening::Opening;
 use super::public::doubts;
@@ -30,6 +31,7 @@ pub(crate) struct Facts {
     /// The names of its generated tables.
     pub(crate) tables: Vec<String>,
     pub(crate) withheld: Withheld,
+    pub(crate) mentions: Mentions,
 }
 
 kept!(Facts {
@@ -42,7 +44,8 @@ kept!(Facts {
     lab,
     listings,
     tables,
-    withheld
+    withheld,
+    mentions
 });
 kept!(Exercise { number, title, kind, page, line });
 kept!(Stated { number, video, topics, exercises });
@@ -74,6 +77,7 @@ impl Facts {
             listings: Listing::all_in(published),
             tables: generated::blocks(published).iter().map(|it| it.name.to_owned()).collect(),
             withheld,
+            mentions: Mentions::on(published),
         })
     }
 }

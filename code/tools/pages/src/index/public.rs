@@ -14,9 +14,10 @@ mod names;
 mod selected;
 #[cfg(test)]
 mod tests;
+pub mod uncommitted;
 pub(super) mod uses;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use anyhow::{Error, Result, bail};
@@ -27,11 +28,12 @@ use notes::problem::Problem;
 
 use super::imported::Imported;
 use super::outline::Outline;
+pub use crate::paths::text_in;
 pub use files::Files;
 pub use git::Commit;
 pub use names::Names;
 use selected::unselected;
-pub use uses::{attachments, read_for, scripts_of, text_in};
+pub use uses::{attachments, read_for};
 
 /// Why a page or another file is not published.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -120,6 +122,16 @@ impl Publication {
             private,
             doubts,
         })
+    }
+
+    /// Returns the notebook with only the owner's pages that are public by these rules, and that can be read.
+    pub fn own_pages(project: &Project, names: &mut Names) -> Result<Project> {
+        let mut left_out: BTreeSet<_> = Self::with(project, names)?.private.into_keys().collect();
+        let is_unread = |page: &String| {
+            is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
+        };
+        left_out.extend(listed_pages(project).map_err(Error::msg)?.into_iter().filter(is_unread));
+        Ok(project.without_pages(left_out))
     }
 
     /// Reads the public pages, with or without their `solutions`. Fails if it is in doubt what is public.

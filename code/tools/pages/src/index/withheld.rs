@@ -12,8 +12,10 @@ use notes::problem::Problem;
 use snippets::editable::{self, Placed, Program};
 use snippets::run_buttons::Secrets;
 
-use super::public::uses::{addresses_in, file_at};
+use super::exercises::{Run, Sources};
+use super::public::uses::addresses_in;
 use crate::cache::kept;
+use crate::paths::file_at;
 use crate::paths::published;
 use crate::read::solutions::Solutions;
 use crate::read::solutions::cut::Parts;
@@ -130,7 +132,13 @@ impl Withheld {
             }
         }
         for run in page.directives("run").iter().filter(|run| parts.is_secret(run.bytes.start)) {
-            self.secret.linked.extend(super::scripts::files(&vault.cache, page, run));
+            let Ok(run) = Run::of(project, page, run) else { continue };
+            if run.program().is_some() || run.input.is_some() {
+                // Any new file in the folder may belong to it.
+                vault.cache.keep_nothing();
+            }
+            let files = Sources::new(&vault.cache).all_that_may_belong_to(&run);
+            self.secret.linked.extend(files.iter().map(|file| project.name_of(file)));
         }
     }
 

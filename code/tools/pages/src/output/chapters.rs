@@ -20,6 +20,7 @@ use std::{env, fs, process, slice};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use front::owner;
 use front::project::Project;
+use notes::dialects::visible;
 use notes::document::Document;
 use notes::include::{Verdict, warn};
 use notes::page::Page;
@@ -30,7 +31,7 @@ use snippets::passes::{FRESH, Key, Passes, is_fresh_run};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
 use crate::index::imported::{Imported, PLAIN_BLOCKS_ARE_TEXT};
-use crate::index::public::doubts;
+use crate::index::public::{doubts, uncommitted};
 use crate::index::small_zoo;
 use crate::steps::diagrams;
 use crate::steps::runs;
@@ -87,26 +88,27 @@ pub(crate) fn stand_ins(
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let results = format!("results-{}-{}.json", process::id(), now.as_nanos());
     let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
+    let shown: Vec<_> = whole.iter().map(visible).collect();
     let imported = Imported::read(project)?;
-    let is_own_crate_unused = !whole.iter().any(uses_own_crate);
+    let is_own_crate_unused = !shown.iter().any(uses_own_crate);
     let passes = Passes::open(project, crates)?;
     let own_crate = owner::has_crate(project).then(|| own_crate::key(&passes).remembered());
     let is_own_crate_due = own_crate == Some(None);
     let mut remembered = own_crate.flatten().unwrap_or(0);
-    let uncompiled = own_crate::uncompiled(project, &whole, crates)?;
+    let uncompiled = own_crate::uncompiled(project, &shown, crates)?;
     let (mut snippet_count, mut due_pages) = (0, 0);
     let package = project.code().join("tools/pages");
     let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
         warn(&includes(page, whole).warnings);
         // mdBook shows nothing of a test that passes, so this cannot wait for the job.
-        let all = in_rust(whole, &imported);
+        let all = in_rust(&shown[i], &imported);
         warn(&snippets::left_to_their_crates(project, &all));
         let has_own_crate =
-            is_own_crate_due && (uses_own_crate(whole) || is_own_crate_unused && i == 0);
+            is_own_crate_due && (uses_own_crate(&shown[i]) || is_own_crate_unused && i == 0);
         let snippets = for_jobs(&all, crates, edition);
         snippet_count += all.iter().filter(|snippet| !snippet.info.contains("ignore")).count();
         let mut keys: Vec<_> = snippets.iter().map(|snippet| snippet.key(&passes)).collect();
-        keys.extend(editable::keys(project, whole, &passes));
+        keys.extend(editable::keys(project, &shown[i], &passes));
         keys.extend(runs::key(project, page, &passes));
         let counts: Vec<_> = keys.iter().filter_map(Key::remembered).collect();
         remembered += counts.iter().sum::<usize>();
@@ -239,14 +241,15 @@ impl Job {
         let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
         let passes = Passes::open(project, &self.crates)?;
         let (imported, edition) = (Imported::read(project)?, self.edition.as_deref());
-        let ours = whole
+        let shown: Vec<_> = whole.iter().map(visible).collect();
+        let ours = shown
             .iter()
             .flat_map(|page| for_jobs(&in_rust(page, &imported), &self.crates, edition));
         let mut failures =
             snippets::run(project, &ours.collect::<Vec<_>>(), &self.crates, &passes)?.problems;
         let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };
-        failures.extend(editable::test(project, &whole, &self.crates, &passes, recorded)?.problems);
-        failures.extend(own_crate::uncompiled(project, &whole, &self.crates)?);
+        failures.extend(editable::test(project, &shown, &self.crates, &passes, recorded)?.problems);
+        failures.extend(own_crate::uncompiled(project, &shown, &self.crates)?);
         let messages = |(page, whole): (&Page, &Document)| {
             let mut mistakes = mistakes(project, page, whole);
             mistakes.extend(runs::check(project, slice::from_ref(page), &passes).problems);
@@ -274,9 +277,16 @@ fn repeat_failures(results: &Results) -> Result<()> {
 }
 
 /// Returns the mistakes of a page that fail its test without any compiling.
-fn mistakes(project: &Project, page: &Page, whole: &Document) -> Vec<Problem> {
-    [includes(page, whole).failures, diagrams::check(whole).1, doubts::of_page(project, whole)]
-        .concat()
+pub fn mistakes(project: &Project, page: &Page, whole: &Document) -> Vec<Problem> {
+    let shown = visible(whole);
+    let in_clone = uncommitted::of_page(project, whole, &shown);
+    [
+        includes(page, whole).failures,
+        diagrams::check(&shown).1,
+        doubts::of_page(project, whole),
+        in_clone,
+    ]
+    .concat()
 }
 
 fn includes(page: &Page, whole: &Document) -> Verdict {

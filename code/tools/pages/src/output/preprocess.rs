@@ -23,7 +23,8 @@ use snippets::passes::Passes;
 use super::chapters::StandIns;
 use super::settings::Settings;
 use super::{
-    beside, cards, chapters, dead_links, notice, previews, prose, pyodide, refusals, theme,
+    beside, cards, chapters, dead_links, exercise, notice, previews, prose, pyodide, refusals,
+    theme,
 };
 use crate::index::outline::{self, Outline};
 use crate::index::public::Publication;
@@ -124,6 +125,7 @@ fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<Strin
             .flat_map(|page| runs::mistyped(project, &page.document()))
             .collect::<Vec<_>>(),
     );
+    exercise::unrun_notes(project).iter().for_each(|note| eprintln!("{note}"));
     Passes::forget_if_asked(project)?;
     runs::dates::renew(project);
     let crates = Externs::build(project)?.arguments();

@@ -1,5 +1,7 @@
 //! Builds in which mdBook would publish something that no preprocessor can take away.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use anyhow::{Result, bail};
 use front::project::Project;
 use notes::document::Document;
@@ -8,7 +10,7 @@ use serde_json::Value;
 use super::left_out;
 use super::preprocess::{PREVIEW, is_served};
 use crate::index::outline::Outline;
-use crate::index::public::{Names, Publication, Reason, doubts, reason_for_page};
+use crate::index::public::{Files, Names, Publication, Reason, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
 
 /// The key of `[preprocessor.notebook]` by which `cargo book` promises to remove the private files after the build.
@@ -75,13 +77,28 @@ pub(super) fn check_stock_build(
             left_out::brief(files.keys().filter(may_have_solution))
         );
     }
-    if !files.is_empty() {
-        eprintln!(
-            "warning: this site has unneeded or private files: {}. {ADVICE}",
-            left_out::brief(files.keys())
-        );
-    }
+    eprint!("{}", copied(&files));
     Ok(())
+}
+
+/// Returns the warnings that name all these files: first the private ones, and then those that a site only does not need.
+fn copied(files: &BTreeMap<String, Reason>) -> String {
+    let (mut private, mut unneeded) = (BTreeSet::new(), BTreeSet::new());
+    for (file, reason) in files {
+        match reason {
+            Reason::Dot => unneeded.insert(Files::reported(file)),
+            Reason::Tool | Reason::Unneeded => unneeded.insert(file),
+            _ => private.insert(file.as_str()),
+        };
+    }
+    let lists =
+        [("private files", private), ("dot-files and other files that no page needs", unneeded)];
+    let mut text = String::new();
+    for (kind, files) in lists.iter().filter(|(_, files)| !files.is_empty()) {
+        text += &format!("warning: this site has {kind}:\n");
+        text.extend(files.iter().flat_map(|file| ["  src/", file, "\n"]));
+    }
+    if text.is_empty() { text } else { format!("{text}warning: {ADVICE}\n") }
 }
 
 /// Stops at a private page that mdBook has found in a line of SUMMARY.md which our own parser does not understand.
@@ -110,4 +127,18 @@ fn check_outputs(config: &Value, secrets: &str) -> Result<()> {
         );
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_private_file_is_named_before_the_harmless_ones() {
+        let harmless = (0..20).map(|number| (format!("a/.{number}"), Reason::Dot));
+        let private = (0..20).map(|number| (format!("z/{number}.png"), Reason::PrivateUse));
+        let text = copied(&harmless.chain(private).collect());
+        let (first, rest) = text.split_once("dot-files").unwrap();
+        assert_eq!([first.matches("  src/z/").count(), rest.matches("  src/a/").count()], [20, 20]);
+    }
 }

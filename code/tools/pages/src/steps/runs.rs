@@ -1,18 +1,25 @@
 //! `{{#run NAME --seed 3}}` on a page: the picture of a run of an example or a scenario, as its code stands on disk.
-//! With the path of an owner's Python, it is that program's output.
+//! For a program that draws none, such as an owner's Python or Cargo package, it is the output.
 
+mod cargo;
 pub mod dates;
+pub mod interpreter;
+mod limits;
+mod output;
+pub mod own;
 pub mod program;
 pub mod recorded;
-mod script;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use anyhow::{Error, Result};
 use figures::drawing::escape;
 use front::course::is_for_study;
+use front::examples;
 use front::project::Project;
+use notes::dialects::visible;
 use notes::document::{Directive, Document, Edits};
 use notes::hash::sha256;
 use notes::page::Page;
@@ -22,8 +29,11 @@ use snippets::editable::Program;
 use snippets::passes::{Key, Passes, Test};
 
 use crate::cache::{Cache, kept};
+use crate::index::exercises::{Run, Sources, Target};
+use crate::index::originals;
 use crate::index::sources::{self, derive};
-use crate::index::{originals, scripts};
+use output::OwnFolders;
+use own::OwnRun;
 use program::Drawn;
 use recorded::{Recordings, Unchanged};
 
@@ -54,7 +64,7 @@ impl<'a> Runs<'a> {
     pub(super) fn edits(&self, page: &Document) -> Edits {
         let (cache, project) = (self.cache, self.cache.project());
         let code = if is_for_study(page.below_src()) { Unchanged::Example } else { Unchanged::All };
-        let draw = |id: &str, run: &str| {
+        let draw = |id: &str, run: &str, input: Option<&Path>| {
             cache.depend_on(&[recorded::FILE, sources::FILE, originals::FILE]);
             if let Some(drawn) = self.recordings.find(id, run, code) {
                 cache.depend_on(&self.recordings.sources(run, code)?);
@@ -62,26 +72,28 @@ impl<'a> Runs<'a> {
             }
             if cache.keeps_results() {
                 // If the sources cannot be read, all of them count.
-                let unused = derive::unused_by_run(project, run, program::example_in(project, run));
+                let unused = derive::unused_by_run(project, run, examples::named_in(project, run));
                 cache.depend_on_all_but("code", &unused.unwrap_or_default());
                 cache.depend_on(&[".cargo"]);
             }
             self.has_new_dates.get_or_init(|| dates::renew(project));
-            program::draw(project, id, run)
+            cache.depend_on(input.map(|file| project.name_of(file)).as_slice());
+            program::draw(project, id, run, input)
         };
-        replaced(cache, page, |id, run| cache.get(id, &[page.name(), run], || draw(id, run)))
+        replaced(cache, page, |id, run, input| {
+            cache.get(id, &[page.name(), run], || draw(id, run, input))
+        })
     }
 }
 
-/// Returns a problem for each `{{#run}}` on a page that names no example and no scenario. Compiles nothing.
-pub(crate) fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
+/// Returns a problem for each `{{#run}}` on a page that names no program, example or scenario. Compiles nothing.
+pub fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
+    let page = &visible(page);
     let problem = |directive: Directive| {
-        let error = match scripts::named_by(project, page, &directive) {
-            Some(script) => script.err()?,
-            None => {
-                let run = directive.words.and_then(named).ok()?;
-                program::check_name(project, &run).err()?.to_string()
-            }
+        let error = match Run::of(project, page, &directive).map(|run| run.target) {
+            Ok(Target::Program(..)) => return None,
+            Ok(Target::Named(words)) => program::check_name(project, &words).err()?.to_string(),
+            Err(mistake) => mistake,
         };
         Some(page.problem(directive.bytes.start, &error))
     };
@@ -99,9 +111,9 @@ pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
             outcome.remembered += count;
             continue;
         }
-        let page = super::with_seed(&page.with_includes(project), 1);
+        let page = super::with_seed(&page.shown(project), 1);
         let problems = runs.edits(&page).problems(&page);
-        let passed = page.directives("run").len() - problems.len();
+        let passed = page.directives("run").len().saturating_sub(problems.len());
         passes.note(problems.is_empty().then_some((key, passed)));
         outcome.passed += passed;
         outcome.problems.extend(problems);
@@ -111,22 +123,26 @@ pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
 
 /// Returns the key under which a pass of all runs on a page is remembered, if the page has any.
 pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key> {
-    let whole = page.with_includes(project);
+    let (shown, cache) = (page.shown(project), Cache::none(project));
     let (mut text, mut examples) = (String::new(), Vec::new());
-    for directive in whole.directives("run") {
+    for directive in shown.directives("run") {
         text += &format!("{:?}\n", directive.words);
-        match scripts::named_by(project, &whole, &directive) {
-            Some(Ok(script)) => {
-                // Hashed, because a key's text is searched for Rust that reads files.
-                text += &sha256(script::identity(project, &page.name, &script), 16);
+        let Ok(run) = Run::of(project, &shown, &directive) else { return Some(Key::default()) };
+        let input = run.input.as_deref();
+        let identity = match &run.target {
+            Target::Program(program, arguments) => {
+                let own = OwnRun { page: &page.name, program, arguments, input };
+                own.identity(project, &Sources::new(&cache).of_run(&run))
             }
-            Some(Err(_)) => return Some(Key::default()),
-            None => {
-                let example =
-                    directive.words.ok().and_then(|run| program::example_in(project, &run));
-                examples.extend(example.map(|(_, file)| project.name_of(&file)));
+            Target::Named(words) => {
+                examples.extend(
+                    examples::named_in(project, words).map(|(_, file)| project.name_of(&file)),
+                );
+                format!("{:?}", input.map(shell::read_text))
             }
-        }
+        };
+        // Hashed, because a key's text is searched for Rust that reads files.
+        text += &sha256(identity, 16);
     }
     if text.is_empty() {
         return None;
@@ -146,30 +162,34 @@ pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key
     Some(if programs.is_some() { passes.key_with_modules(&test) } else { passes.key(&test) })
 }
 
-/// Like [`Runs::edits`], with the function that draws a picture from its id and the words of its directive.
+/// Like [`Runs::edits`], with the function that draws a picture from its id, the words of its directive and its input.
 fn replaced(
     cache: &Cache<'_>,
     page: &Document,
-    mut draw: impl FnMut(&str, &str) -> Result<Drawn>,
+    mut draw: impl FnMut(&str, &str, Option<&Path>) -> Result<Drawn>,
 ) -> Edits {
     let (mut edits, mut ids) = (Edits::default(), BTreeSet::new());
     for directive in page.directives("run") {
-        let script = scripts::named_by(cache.project(), page, &directive);
+        let run = Run::of(cache.project(), page, &directive);
         let Directive { bytes, words } = directive;
-        let html = match script {
-            Some(Ok(script)) => script::html(cache, page.name(), &script),
-            Some(Err(mistake)) => {
+        let html = match &run {
+            Ok(run @ Run { target: Target::Program(program, arguments), input }) => {
+                let own = OwnRun { page: page.name(), program, arguments, input: input.as_deref() };
+                own.html(cache, &Sources::new(cache).of_run(run))
+            }
+            Ok(Run { target: Target::Named(named), input }) => {
+                let id = id_of(page.below_src(), &words.unwrap_or_default(), &mut ids);
+                draw(&id, named, input.as_deref()).map(|drawn| picture(&id, named, &drawn))
+            }
+            Err(mistake) => {
                 // The missing file may be there at the next save.
                 cache.keep_nothing();
-                Err(Error::msg(mistake))
+                Err(Error::msg(mistake.clone()))
             }
-            None => words.and_then(named).map_err(Error::msg).and_then(|run| {
-                let id = id_of(page.below_src(), &run, &mut ids);
-                draw(&id, &run).map(|drawn| picture(&id, &run, &drawn))
-            }),
         };
         let html = html.unwrap_or_else(|error| {
-            let what = format!("{error:#}");
+            let project = cache.project();
+            let what = OwnFolders::of(project, project.root()).removed_from(&format!("{error:#}"));
             edits.warn(bytes.start, &what);
             complaint(&page.problem(bytes.start, &what))
         });
@@ -181,9 +201,9 @@ fn replaced(
     edits
 }
 
-fn named(words: String) -> Result<String, String> {
-    let advice = "name an example or a scenario, as in {{#run fifo-link --seed 3}}, or a file such as main.py";
-    if words.is_empty() { Err(advice.into()) } else { Ok(words) }
+/// Returns the end of a command that gets this file as its input.
+fn redirection(input: Option<&Path>) -> String {
+    input.and_then(Path::file_name).map(|name| format!(" < {}", name.display())).unwrap_or_default()
 }
 
 /// Returns an id that is unique in the notebook, and stays when other runs are added to the page.
@@ -228,7 +248,7 @@ mod tests {
     /// Renders a page whose runs are drawn as their words, and fail if those contain `bad`.
     fn rendered(source: &str) -> (String, Vec<Problem>) {
         let fixture = Fixture::new(&[("src/a.md", source)]);
-        let draw = |id: &str, run: &str| {
+        let draw = |id: &str, run: &str, _: Option<&Path>| {
             if run.contains("bad") {
                 Err(Error::msg("it does not compile\nerror: <b>\n\n*here*"))
             } else {

@@ -10,6 +10,7 @@ use front::course::{
 use notes::document::{Document, Edits};
 
 use super::editions::{EXERCISES, NEW_EXERCISE, SECTIONS};
+use crate::index::exercises::{Exercises, OwnExercise};
 use crate::index::glossary::{self, Term, Terms};
 use crate::index::outline::Outline;
 use crate::paths::{GLOSSARY, address};
@@ -23,9 +24,11 @@ pub fn of_page(outline: &Outline<'_>, page: &str) -> Tables {
     let base = "../".repeat(page.matches('/').count());
     let terms = |page: &str| outline.pages.get(page).map(|it| it.terms.clone()).unwrap_or_default();
     let names = outline.pages.get(page).into_iter().flat_map(|it| &it.tables);
-    names
-        .filter_map(|name| Some((name.clone(), table(name, &outline.course, &terms, &base)?)))
-        .collect()
+    let table = |name: &String| match &**name {
+        "exercises" => Some(exercises(&outline.course, &Exercises::of(outline).list(), &base)),
+        _ => table(name, &outline.course, &terms, &base),
+    };
+    names.filter_map(|name| Some((name.clone(), table(name)?))).collect()
 }
 
 /// Fills in the tables of a page. One that was edited by hand stays, and gets a warning.
@@ -63,7 +66,7 @@ pub fn table(name: &str, course: &Course, terms: Terms<'_>, base: &str) -> Optio
         "algorithms" => Some(algorithms(base)),
         "chapters" => Some(chapters(course, base)),
         "sections" => Some(sections(course, base)),
-        "exercises" => Some(exercises(course, base)),
+        "exercises" => Some(exercises(course, &[], base)),
         "editions" => Some(editions(course, base)),
         "glossary" => Some(glossary_table(course, terms, base)),
         _ => None,
@@ -146,18 +149,50 @@ fn algorithms(base: &str) -> String {
     table
 }
 
-/// Returns the index of the exercises.
-fn exercises(course: &Course, base: &str) -> String {
-    let mut table = String::from(
-        "| No. | Exercise | Kind | Section |\n\
-         | --: | --- | --- | --- |\n",
-    );
-    for Exercise { number, title, kind, page, .. } in &course.exercises.all {
-        let title = link(title, base, page, &format!("exercise-{number}"));
+/// Returns the index of the exercises. Each of the `own` ones follows the course's exercise with its number.
+fn exercises(course: &Course, own: &[OwnExercise], base: &str) -> String {
+    let row = |number: Option<u32>, title: String, kind: &str, page: &str| {
+        let label = number.map(|number| number.to_string()).unwrap_or_default();
         let section = cell(course.section_of(page).map_or("", Section::label));
-        let _ = writeln!(table, "| {number} | {title} | {} | {section} |", cell(kind));
+        (
+            number.unwrap_or(u32::MAX),
+            format!("| {label} | {title} | {} | {section} |\n", cell(kind)),
+        )
+    };
+    let mut rows = Vec::new();
+    for Exercise { number, title, kind, page, .. } in &course.exercises.all {
+        rows.push(row(
+            Some(*number),
+            link(title, base, page, &format!("exercise-{number}")),
+            kind,
+            page,
+        ));
     }
-    table
+    for exercise in own {
+        let first = exercise.number.and_then(|number| course.exercises.find(number));
+        if first
+            .is_none_or(|first| first.page != exercise.page || Some(first.line) != exercise.line)
+        {
+            let mark =
+                if first.is_some_and(Exercise::is_of_the_course) { "Own answer: " } else { "" };
+            let title = format!("{mark}{}", link_to(exercise, base));
+            rows.push(row(exercise.number, title, &exercise.kind, &exercise.page));
+        }
+    }
+    rows.sort_by_key(|(number, _)| *number);
+    let rows: String = rows.into_iter().map(|(_, row)| row).collect();
+    format!("| No. | Exercise | Kind | Section |\n| --: | --- | --- | --- |\n{rows}")
+}
+
+/// Returns the title of an owner's exercise as a link to its page. GitHub does not know the anchors that a build adds.
+pub(crate) fn link_to(exercise: &OwnExercise, base: &str) -> String {
+    let number = exercise.number.filter(|_| exercise.line.is_some() && !base.ends_with("src/"));
+    link(
+        &exercise.title,
+        base,
+        &exercise.page,
+        &number.map(|number| format!("exercise-{number}")).unwrap_or_default(),
+    )
 }
 
 /// Returns the table of the sections and exercises whose places differ between the editions.

@@ -9,7 +9,7 @@ const PRIVATE: &str = "---\npublish: false\n---\n";
 /// Runs a command line of git in the notebook, and returns what it has printed.
 pub(super) fn git(fixture: &Fixture, line: &str) -> String {
     let mut git = Command::new("git");
-    git.args(front::script::split(line).unwrap())
+    git.args(pages::index::exercises::split(line).unwrap())
         .env_remove("GIT_DIR")
         .env_remove("GIT_INDEX_FILE");
     let output = git.current_dir(fixture.project().root()).output().unwrap();
@@ -18,7 +18,7 @@ pub(super) fn git(fixture: &Fixture, line: &str) -> String {
 }
 
 /// Returns a repository whose folder `v` is outside it.
-fn repository(files: &[(&str, &str)]) -> Fixture {
+pub(super) fn repository(files: &[(&str, &str)]) -> Fixture {
     let fixture = notebook(files);
     git(&fixture, "init --quiet");
     write(&fixture, ".gitignore", "/v/\n");
@@ -26,7 +26,7 @@ fn repository(files: &[(&str, &str)]) -> Fixture {
 }
 
 /// Returns the names and the texts of all that `git add --all` stages.
-fn staged(fixture: &Fixture) -> String {
+pub(super) fn staged(fixture: &Fixture) -> String {
     git(fixture, "add --all");
     git(fixture, "-c core.quotePath=false diff --cached --text")
 }

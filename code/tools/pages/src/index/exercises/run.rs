@@ -1,80 +1,134 @@
-//! An owner's program in Python, such as an exercise that is a folder with a `main.py`.
-
-mod exercises;
-mod files;
-mod interpreter;
-#[cfg(test)]
-mod tests;
+//! The words of a `{{#run}}`: what to run, with which arguments and input.
 
 use std::path::{Path, PathBuf};
 
-use crate::names;
-use crate::project::{Project, clean};
-pub use files::is_named;
-pub use interpreter::Python;
+use front::project::Project;
+use front::{examples, names};
+use notes::document::{Directive, Document};
 
-/// The file with which the program in a folder begins.
-pub const MAIN: &str = "main.py";
+use super::program::{Program, is_python, is_source};
+use super::{folder_of, joined};
 
-/// The words with which a shell redirects or joins commands.
-const OF_A_SHELL: [&str; 6] = ["<", ">", ">>", "|", "&&", "2>&1"];
+/// The word before the file that a program reads as its input.
+const INPUT: &str = "<";
+/// The other words with which a shell redirects or joins commands.
+const OF_A_SHELL: [&str; 7] = ["<<", "<<<", ">", ">>", "|", "&&", "2>&1"];
 
-/// A file to run, with its arguments.
+/// What a `{{#run}}` asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Script {
-    /// Its whole path.
-    pub file: PathBuf,
-    /// The arguments that follow its name.
-    pub arguments: Vec<String>,
+pub struct Run {
+    /// The program and its arguments.
+    pub target: Target,
+    /// The whole path of the file that the program gets as its standard input.
+    pub input: Option<PathBuf>,
 }
 
-impl Script {
-    /// Reads the words of a `{{#run}}` on the `page` with this path from the root. Returns `None` if they name no Python.
-    pub fn named(project: &Project, page: &str, words: &str) -> Option<Result<Self, String>> {
-        let beside_page =
-            |path: &str| clean(&project.root().join(page).with_file_name(path.replace('\\', "/")));
-        let (path, arguments) = path_and_arguments(words, |path| beside_page(path).is_file())?;
-        let file = if is_python(&path) {
-            beside_page(&path)
-        } else {
-            let main = beside_page(&path).join(MAIN);
-            // An example or a scenario keeps its name, even if a folder has it too.
-            let is_folder = path.contains(['/', '\\'])
-                || path == "."
-                || main.is_file() && names::runs(project).check(&path).is_err();
-            is_folder.then_some(main)?
+/// The program of a [`Run`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// A program that is named by its path, with its arguments.
+    Program(Program, Vec<String>),
+    /// The name of a Cargo example or of a scenario, and its options.
+    Named(String),
+}
+
+impl Run {
+    /// Reads a directive of a page. The error says what to write.
+    pub(crate) fn of(
+        project: &Project,
+        page: &Document,
+        directive: &Directive,
+    ) -> Result<Self, String> {
+        Self::read(project, page.origin(directive.bytes.start).file, directive.words.as_ref()?)
+    }
+
+    /// Reads the words of a directive in the `file` with this path from the root.
+    pub(crate) fn read(project: &Project, file: &str, words: &str) -> Result<Self, String> {
+        let page = project.root().join(file);
+        let folder = folder_of(&page);
+        let (words, input) = without_input(words);
+        let input = input.map(|path| joined(folder, &path));
+        if let Some(missing) = input.as_ref().filter(|file| !file.is_file()) {
+            return Err(no_such_file(project, missing));
+        }
+        let (path, arguments) = path_and_arguments(words, |path| joined(folder, path).is_file()).ok_or(
+            "name an example or a scenario, as in {{#run fifo-link --seed 3}}, or a file such as main.py",
+        )?;
+        let target = match program(project, folder, &path)? {
+            Some(program) => Target::Program(program, arguments_in(arguments)?),
+            None => Target::Named(words.into()),
         };
-        if !file.is_file() {
-            let name = project.name_of(&file);
-            return Some(Err(format!("there is no file {name}: the path is relative to the page")));
-        }
-        // Taken for an argument, such a sign would give a wrong output without any message.
-        if let Some(sign) = arguments.split_whitespace().find(|word| OF_A_SHELL.contains(word))
-            && !arguments.contains(['"', '\''])
-        {
-            return Some(Err(format!(
-                "no shell runs this line, so `{sign}` does not work: let the program open the file, or put the sign in quotes"
-            )));
-        }
-        let arguments = split(arguments).ok_or("a quotation mark is not closed".to_owned());
-        Some(arguments.map(|arguments| Self { file, arguments }))
+        Ok(Self { target, input })
     }
 
-    /// Returns the `main.py` in a folder, if there is one.
-    pub fn in_folder(folder: &Path) -> Option<Self> {
-        let file = folder.join(MAIN);
-        file.is_file().then_some(Self { file, arguments: Vec::new() })
-    }
-
-    /// Returns the folder in which it runs.
-    pub fn folder(&self) -> &Path {
-        self.file.parent().unwrap_or(&self.file)
+    /// Returns the program, if it is named by its path.
+    pub fn program(&self) -> Option<&Program> {
+        match &self.target {
+            Target::Program(program, _) => Some(program),
+            Target::Named(_) => None,
+        }
     }
 }
 
-/// Returns whether a file has the ending of Python.
-pub fn is_python(file: impl AsRef<Path>) -> bool {
-    file.as_ref().extension().is_some_and(|ending| ending.eq_ignore_ascii_case("py"))
+impl From<Program> for Run {
+    fn from(program: Program) -> Self {
+        Self { target: Target::Program(program, Vec::new()), input: None }
+    }
+}
+
+/// Returns the program to which a path leads from a folder, or `None` if it is no path but a name.
+fn program(project: &Project, folder: &Path, path: &str) -> Result<Option<Program>, String> {
+    let whole = joined(folder, path);
+    let is_path = path.contains(['/', '\\']) || [".", ".."].contains(&path) || is_python(&whole);
+    let found = Program::at(&whole).or_else(|| Program::in_folder(&whole));
+    // An example or a scenario keeps its name, even if a folder or a file has it too.
+    if !is_path && (found.is_none() && !whole.exists() || is_named(project, path)) {
+        return Ok(None);
+    }
+    let name = project.name_of(&whole);
+    match found {
+        Some(program) => Ok(Some(program)),
+        None if whole.is_dir() => {
+            Err(format!("{name} has neither a main.py nor a Cargo.toml: name the file to run"))
+        }
+        None if whole.is_file() => Err(format!(
+            "{name} is neither Python nor a part of a Cargo package: for Rust, type `cargo init` in its folder"
+        )),
+        None => Err(no_such_file(project, &whole)),
+    }
+}
+
+fn is_named(project: &Project, name: &str) -> bool {
+    examples::named_in(project, name).is_some() || names::runs(project).check(name).is_ok()
+}
+
+fn no_such_file(project: &Project, file: &Path) -> String {
+    format!("there is no file {}: the path is relative to the page", project.name_of(file))
+}
+
+/// Separates a final `< FILE` from the words before it.
+fn without_input(words: &str) -> (&str, Option<String>) {
+    for (at, _) in words.rmatch_indices(INPUT) {
+        let (before, after) = (&words[..at], &words[at + INPUT.len()..]);
+        let is_a_word = before.ends_with([' ', '\t']) && after.starts_with([' ', '\t']);
+        // In quotes, the sign leaves one of them open.
+        if is_a_word && split(&before.replace('\\', "/")).is_some() {
+            return (before.trim_end(), Some(after.trim().trim_matches(['"', '\'']).into()));
+        }
+    }
+    (words, None)
+}
+
+fn arguments_in(words: &str) -> Result<Vec<String>, String> {
+    // Taken for an argument, such a sign would give a wrong output without any message.
+    if let Some(sign) = words.split_whitespace().find(|word| OF_A_SHELL.contains(word))
+        && !words.contains(['"', '\''])
+    {
+        return Err(format!(
+            "no shell runs this line, so `{sign}` does not work: let the program open the file, or put the sign in quotes"
+        ));
+    }
+    split(words).ok_or_else(|| "a quotation mark is not closed".into())
 }
 
 /// Separates the first word, or quoted path, from the rest. As in an include, a path that `exists` may have spaces.
@@ -85,13 +139,14 @@ fn path_and_arguments(words: &str, exists: impl Fn(&str) -> bool) -> Option<(Str
     }
     let spaces = words.match_indices(char::is_whitespace).map(|(at, _)| at);
     let ends: Vec<_> = spaces.chain([words.len()]).collect();
-    let of_a_file = ends.iter().find(|&&end| is_python(&words[..end]) && exists(&words[..end]));
+    let of_a_file =
+        ends.iter().find(|&&end| is_source(words[..end].as_ref()) && exists(&words[..end]));
     let (path, arguments) = words.split_at(*of_a_file.unwrap_or(&ends[0]));
     (!path.is_empty()).then(|| (path.to_owned(), arguments))
 }
 
 /// Splits arguments at blanks as a POSIX shell does, with its quotes and backslashes, but expands nothing. Returns `None`
-/// if a quote is not closed. This package has no dependencies, so a test of `pages` compares this with the crate `shlex`.
+/// if a quote is not closed. Unlike in the crate `shlex`, a `#` begins no comment.
 pub fn split(text: &str) -> Option<Vec<String>> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;

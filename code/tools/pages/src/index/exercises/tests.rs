@@ -1,116 +1,286 @@
-use std::{env, fs, process};
+use notes::fixture::Fixture;
 
 use super::*;
-use crate::course::Exercises;
+use crate::index::public::{Files, Publication, Reason};
 
-/// A notebook in a temporary folder.
-struct Notebook(Project);
+const PRIVATE: &str = "---\npublish: false\n---\n";
 
-impl Notebook {
-    fn new(name: &str, files: &[(&str, &str)]) -> Self {
-        let root = env::temp_dir().join(format!("script-{name}-{}", process::id()));
-        for (name, text) in files {
-            fs::create_dir_all(root.join(name).with_file_name("")).unwrap();
-            fs::write(root.join(name), text).unwrap();
+fn shown(project: &Project, run: &Run) -> String {
+    let input = run.input.iter().map(|file| format!(" < {}", project.name_of(file)));
+    let target = match &run.target {
+        Target::Program(program, arguments) => {
+            format!("{} {arguments:?}", project.name_of(program.file()))
         }
-        Self(Project::at(&root))
-    }
-
-    fn shown(&self, script: Result<Script, String>) -> String {
-        script.map_or_else(
-            |error| error,
-            |script| format!("{} {:?}", self.0.name_of(&script.file), script.arguments),
-        )
-    }
+        Target::Named(words) => format!("named {words}"),
+    };
+    target + &input.collect::<String>()
 }
 
-impl Drop for Notebook {
-    fn drop(&mut self) {
-        fs::remove_dir_all(self.0.root()).unwrap();
-    }
+/// Answers a question about the public pages of a notebook.
+fn asked<T>(files: &[(&str, &str)], ask: impl FnOnce(&Project, &Exercises<'_>) -> T) -> T {
+    let fixture = Fixture::new(files);
+    let public = Publication::of(fixture.project()).unwrap().project;
+    let outline = Outline::read(&public, true).unwrap();
+    ask(&public, &Exercises::of(&outline))
+}
+
+/// Returns the code and the data of the first run, below `src/`.
+fn needed(files: &[(&str, &str)]) -> [Vec<String>; 2] {
+    asked(files, |project, exercises| {
+        let Needs { code, data, .. } = exercises.needs(&exercises.runs[0].run);
+        [code, data]
+            .map(|files| files.iter().map(|file| project.name_of(file)[4..].to_owned()).collect())
+    })
+}
+
+fn decided(files: &[(&str, &str)]) -> Files {
+    let fixture = Fixture::new(files);
+    Files::of_owner(fixture.project(), &mut Names::new(fixture.project().root())).unwrap()
 }
 
 #[test]
 fn a_path_is_read_as_people_type_it_and_a_scenario_keeps_its_name() {
-    let files = ["src/n/main.py", "src/n/ex 1/main.py", "src/n/ex2/main.py", "src/n/raft/main.py"];
-    let notebook = Notebook::new("paths", &files.map(|name| (name, "")));
-    let named = |words| {
-        Script::named(&notebook.0, "src/n/a.md", words).map(|script| notebook.shown(script))
-    };
+    let files = [
+        "main.py",
+        "ex 1/main.py",
+        "ex2/main.py",
+        "raft/main.py",
+        "in put.txt",
+        "alone.rs",
+        "dice/Cargo.toml",
+        "dice/src/main.rs",
+        "none/a.py",
+    ];
+    let files = files.map(|name| format!("src/n/{name}"));
+    let fixture = Fixture::new(&files.each_ref().map(|name| (&**name, "")));
+    let project = fixture.project();
     for (words, expected) in [
-        ("main.py 3 'a b' $c", r#"src/n/main.py ["3", "a b", "$c"]"#),
+        ("main.py 3 'a b' $c #1", r##"src/n/main.py ["3", "a b", "$c", "#1"]"##),
         (".", "src/n/main.py []"),
         ("ex 1/main.py x.py", r#"src/n/ex 1/main.py ["x.py"]"#),
         ("\"ex 1\" -v", r#"src/n/ex 1/main.py ["-v"]"#),
         ("ex2", "src/n/ex2/main.py []"),
         ("..\\n\\ex2\\main.py", "src/n/ex2/main.py []"),
         ("raft/", "src/n/raft/main.py []"),
-        ("ex3/", "there is no file src/n/ex3/main.py: the path is relative to the page"),
-        ("mian.py", "there is no file src/n/mian.py: the path is relative to the page"),
+        ("dice 6", r#"src/n/dice/src/main.rs ["6"]"#),
+        ("dice/Cargo.toml", "src/n/dice/src/main.rs []"),
+        ("raft --seed 3", "named raft --seed 3"),
+        ("ring --caption main.py", "named ring --caption main.py"),
+        ("ring --caption \"a < b\"", "named ring --caption \"a < b\""),
         ("main.py '<' 1", r#"src/n/main.py ["<", "1"]"#),
+        ("main.py 1 < \"in put.txt\"", r#"src/n/main.py ["1"] < src/n/in put.txt"#),
+        ("ring < in put.txt", "named ring < src/n/in put.txt"),
+        ("main.py < in.txt", "there is no file src/n/in.txt: the path is relative to the page"),
+        ("ex3/", "there is no file src/n/ex3: the path is relative to the page"),
+        ("mian.py", "there is no file src/n/mian.py: the path is relative to the page"),
+        ("none", "src/n/none has neither a main.py nor a Cargo.toml: name the file to run"),
         (
-            "main.py < in.txt",
-            "no shell runs this line, so `<` does not work: let the program open the file, or put the sign in quotes",
+            "alone.rs",
+            "src/n/alone.rs is neither Python nor a part of a Cargo package: for Rust, type `cargo init` in its folder",
+        ),
+        (
+            "main.py > out.txt",
+            "no shell runs this line, so `>` does not work: let the program open the file, or put the sign in quotes",
         ),
         ("main.py 'a", "a quotation mark is not closed"),
     ] {
-        assert_eq!(named(words).as_deref(), Some(expected), "{words}");
+        let run = Run::read(project, "src/n/a.md", words);
+        assert_eq!(run.map_or_else(|error| error, |run| shown(project, &run)), expected, "{words}");
     }
-    assert_eq!(["raft --seed 3", "ring --caption main.py", ""].map(named), [None, None, None]);
+}
+
+#[test]
+fn arguments_are_split_as_the_crate_shlex_does() {
+    for seed in 0..5000 {
+        let text = notes::stock::shuffled(&["a", "é", " ", "\t", "'", "\"", "\\", "$"], 8, seed);
+        assert_eq!(split(&text), shlex::split(&text), "{text:?}");
+    }
+}
+
+#[test]
+fn any_words_give_a_run_or_a_message() {
+    let fixture = Fixture::new(&[("src/a.py", "")]);
+    for seed in 0..3000 {
+        let words =
+            notes::stock::shuffled(&["a.py", " ", " < ", "é", "'", "\"", "\\", "../"], 6, seed);
+        match Run::read(fixture.project(), "src/a.md", &words) {
+            Ok(run) => {
+                assert!(run.program().is_none_or(|program| program.file().is_file()), "{words:?}")
+            }
+            Err(message) => assert!(!message.is_empty()),
+        }
+    }
+}
+
+#[test]
+fn a_program_has_what_it_imports_and_the_files_that_it_names() {
+    let main = "from net.link import send  # not 'diary.txt'\nimport secrets\nopen('in.csv')\nprint('...waiting')\nrun(['python3', 'node.py'])";
+    let [code, data] = needed(&[
+        ("src/l/e/README.md", "{{#run main.py --log=out.log}}"),
+        ("src/l/e/main.py", main),
+        ("src/l/e/node.py", ""),
+        ("src/l/e/other.py", ""),
+        ("src/l/e/net/__init__.py", "from . import wire"),
+        ("src/l/e/net/wire.py", ""),
+        ("src/l/e/net/link.py", "glob(\"data/*\")"),
+        ("src/l/e/net/unused.py", ""),
+        ("src/l/e/in.csv", ""),
+        ("src/l/e/out.log", ""),
+        ("src/l/e/data/1.txt", ""),
+        ("src/l/e/data/.env", ""),
+        ("src/l/e/diary.txt", ""),
+        ("src/l/secrets.py", ""),
+        ("src/l/work/deploy.py", ""),
+    ]);
+    let modules = ["main", "net/__init__", "net/link", "net/wire", "node"];
+    assert_eq!(code, modules.map(|module| format!("l/e/{module}.py")));
+    assert_eq!(data, ["l/e/data/1.txt", "l/e/in.csv", "l/e/out.log"]);
+}
+
+#[test]
+fn a_shared_module_is_found_however_the_path_is_extended() {
+    for (start, module) in [
+        ("sys.path.append('..')\nimport net", "l/net.py"),
+        ("sys.path.insert(0, os.path.dirname(os.path.dirname(__file__)))\nimport net", "l/net.py"),
+        ("sys.path.append(os.path.join('..', 'lib'))\nimport net", "l/lib/net.py"),
+        (
+            "LIB = Path(__file__).parents[1] / 'lib'\nsys.path += [str(LIB)]\nfrom net import N",
+            "l/lib/net.py",
+        ),
+        ("from lib import net", "l/lib/net.py"),
+        ("from ..lib.net import N", "l/lib/net.py"),
+        ("sys.path.append('..')\nimportlib.import_module('net')", "l/net.py"),
+    ] {
+        let files = [
+            ("src/l/e/README.md", "{{#run a.py}}"),
+            ("src/l/e/a.py", start),
+            ("src/l/net.py", ""),
+            ("src/l/lib/net.py", ""),
+        ];
+        assert_eq!(needed(&files)[0], ["l/e/a.py", module], "{start}");
+    }
+}
+
+#[test]
+fn a_package_has_its_modules_its_dependencies_and_its_workspace_but_not_its_other_programs() {
+    let [code, data] = needed(&[
+        ("src/l/e/README.md", "{{#run src/bin/a.rs}}"),
+        ("src/l/Cargo.toml", "[workspace]\nmembers = [\"e\", \"net\"]"),
+        ("src/l/Cargo.lock", ""),
+        ("src/l/e/Cargo.toml", "[dependencies]\nnet = { path = \"../net\" }"),
+        (
+            "src/l/e/src/bin/a.rs",
+            "const A: &str = include_str!(\"a.txt\"); fn main() { read(\"in.txt\") } // \"marks.txt\"",
+        ),
+        ("src/l/e/src/bin/a.txt", ""),
+        ("src/l/e/src/bin/b.rs", ""),
+        ("src/l/e/src/lib.rs", ""),
+        ("src/l/e/in.txt", ""),
+        ("src/l/e/marks.txt", ""),
+        ("src/l/net/Cargo.toml", ""),
+        ("src/l/net/src/lib.rs", ""),
+    ]);
+    let expected = [
+        "Cargo.toml",
+        "e/Cargo.toml",
+        "e/src/bin/a.rs",
+        "e/src/bin/a.txt",
+        "e/src/lib.rs",
+        "net/Cargo.toml",
+        "net/src/lib.rs",
+    ];
+    assert_eq!(code, expected.map(|file| format!("l/{file}")));
+    assert_eq!(data, ["l/Cargo.lock", "l/e/in.txt"]);
+}
+
+#[test]
+fn a_bare_name_holds_back_only_the_code_to_which_it_leads() {
+    let todo = format!(
+        "{PRIVATE}Tidy up main.py, net.py, old.py, main.rs, lost.py and ex3/draft.py.\n\n{{{{#run main.py}}}}"
+    );
+    let files = decided(&[
+        ("src/l/README.md", ""),
+        ("src/l/todo.md", &todo),
+        ("src/l/net.py", ""),
+        ("src/l/old.py", ""),
+        ("src/l/work/lost.py", ""),
+        ("src/l/ex1/README.md", "%% Is main.rs better? %%"),
+        ("src/l/ex1/main.py", "import sys; sys.path.append('..'); import net"),
+        ("src/l/ex2/README.md", ""),
+        ("src/l/ex2/Cargo.toml", ""),
+        ("src/l/ex2/src/main.rs", ""),
+        ("src/l/ex3/README.md", "%%\n{{#run first.py}}\n%%"),
+        ("src/l/ex3/draft.py", ""),
+        ("src/l/ex3/first.py", ""),
+        ("src/l/ex4/README.md", PRIVATE),
+        ("src/l/ex4/main.py", ""),
+        ("src/l/ex4/hints/README.md", ""),
+    ]);
+    let private = ["ex3/draft.py", "ex3/first.py", "ex4/main.py", "old.py", "work/lost.py"];
+    assert_eq!(files.private, private.map(|file| (format!("l/{file}"), Reason::PrivateUse)).into());
+    assert!(files.code.sources.contains("src/l/net.py"));
+}
+
+#[test]
+fn the_programs_that_no_page_runs_come_with_their_lines() {
+    let files = [
+        ("src/l/a/README.md", "{{#run main.py}}\n\n%%\n{{#run my ask.py}}\n%%"),
+        ("src/l/a/main.py", "import clock\nclock.tick()"),
+        ("src/l/a/clock.py", "if __name__ == '__main__':\n    tick()"),
+        ("src/l/a/my ask.py", "import words\nprint(input())"),
+        ("src/l/a/words.py", "print('loaded')"),
+        ("src/l/a/unused.py", "def f(): pass"),
+        ("src/l/b/README.md", ""),
+        ("src/l/b/Cargo.toml", ""),
+        ("src/l/b/src/main.rs", "mod clock; fn main() {}"),
+        ("src/l/b/src/clock.rs", ""),
+        ("src/l/c/README.md", PRIVATE),
+        ("src/l/c/main.py", "print()"),
+    ];
+    let lines = asked(&files, |_, exercises| exercises.unrun());
+    let lines: Vec<_> =
+        lines.iter().map(|unrun| format!("{} {}", unrun.page, unrun.line)).collect();
+    assert_eq!(
+        lines,
+        ["l/a/README.md {{#run \"my ask.py\" < input.txt}}", "l/b/README.md {{#run .}}"]
+    );
 }
 
 #[test]
 fn an_exercise_is_found_by_its_directive_its_folder_or_its_page() {
-    let sheet = "## Exercise 23\n### Result\n{{#run b.py 7}}\n## Exercise 26\n`{{#run b.py}}`\n## End\n{{#run b.py}}";
-    let notebook = Notebook::new(
-        "exercises",
-        &[
-            (
-                "src/SUMMARY.md",
-                "- [A](log/a.md)\n- [B](log/ex24/README.md)\n- [C](ring/README.md)\n",
-            ),
-            ("src/log/a.md", sheet),
-            ("src/log/b.py", ""),
-            ("src/log/main.py", ""),
-            ("src/log/ex24/README.md", "# No number"),
-            ("src/log/ex24/main.py", ""),
-            ("src/log/Exercise 25/main.py", ""),
-            ("src/ring/README.md", "# Exercise 27"),
-            ("src/ring/main.py", ""),
-        ],
-    );
-    let exercises = Exercises::read(&notebook.0).unwrap();
-    let found = [23, 24, 25, 26, 27].map(|number| {
-        let script = Script::of_exercise(&notebook.0, &exercises, number).transpose();
-        script.map(|script| notebook.shown(script)).unwrap_or_default()
+    let sheet = "## Exercise 23\n### Result\n{{#run b.py 7}}\n## Exercise 26\n`{{#run b.py}}`\n\n%%\n{{#run b.py}}\n%%\n## Exercise 2";
+    let files = [
+        ("src/log/a.md", sheet),
+        ("src/log/b.py", ""),
+        ("src/log/ex24/README.md", "# No number"),
+        ("src/log/ex24/main.py", ""),
+        ("src/log/Exercise 25/main.py", ""),
+        ("src/ring/README.md", "# Exercise 27"),
+        ("src/ring/main.py", ""),
+        ("src/log/ex01/README.md", "# Exercise 1"),
+        ("src/log/ex01/clocks.py", "print()"),
+        ("src/log/tokens/README.md", "{{#run .}}"),
+        ("src/log/tokens/Cargo.toml", ""),
+    ];
+    let found: Vec<_> = asked(&files, |project, exercises| {
+        let line = |own: &OwnExercise| {
+            format!(
+                "{}: {}",
+                own.name,
+                own.runs.first().map(|run| shown(project, run)).unwrap_or_default()
+            )
+        };
+        exercises.list().iter().map(line).collect()
     });
     let expected = [
-        r#"src/log/b.py ["7"]"#,
-        "src/log/ex24/main.py []",
-        "src/log/Exercise 25/main.py []",
-        "",
-        "src/ring/main.py []",
+        "log/ex01: src/log/ex01/clocks.py []",
+        "log/a.md#2: ",
+        r#"23: src/log/b.py ["7"]"#,
+        "24: src/log/ex24/main.py []",
+        "25: src/log/Exercise 25/main.py []",
+        "26: ",
+        "27: src/ring/main.py []",
+        "log/tokens: src/log/tokens/Cargo.toml []",
     ];
     assert_eq!(found, expected);
-}
-
-#[test]
-fn a_program_has_its_python_and_the_files_that_it_names() {
-    let notebook = Notebook::new(
-        "files",
-        &[
-            ("e/main.py", "from net.link import send  # not my diary.txt\nopen('in.csv')"),
-            ("e/other.py", ""),
-            ("e/net/link.py", "glob(\"data/*\")"),
-            ("e/in.csv", ""),
-            ("e/data/1.txt", ""),
-            ("e/diary.txt", ""),
-            ("e/old/a.py", ""),
-            ("e/net/venv/pyvenv.cfg", ""),
-            ("e/net/venv/a.py", ""),
-        ],
-    );
-    let files = Script::in_folder(&notebook.0.root().join("e")).unwrap().files();
-    let names: Vec<_> = files.iter().map(|file| notebook.0.name_of(file)).collect();
-    assert_eq!(names, ["e/data/1.txt", "e/in.csv", "e/main.py", "e/net/link.py", "e/other.py"]);
 }

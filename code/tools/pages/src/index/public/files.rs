@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Error, Result};
-use front::course::{is_of_the_course, listed_pages};
+use anyhow::{Context as _, Result};
+use front::course::is_of_the_course;
 use front::project::{Project, is_folder_of_a_tool};
 use notes::dialects::{Comments, FrontMatter, visible};
 use notes::document::{Document, Edits};
@@ -13,13 +13,15 @@ use notes::page::Page;
 use walkdir::WalkDir;
 
 use super::folders::{self, Folders, Pages, around};
+use super::held_back::has_rules_among_pages;
 use super::names::{Names, is_dot_name, is_for_hosts};
-use super::uses::{Uses, text_in};
+use super::uses::Uses;
 use super::{Publication, Reason, reason_for_page, unselected};
+use crate::index::exercises::{Code, Exercises};
 use crate::index::imported;
 use crate::index::outline::Outline;
 use crate::index::withheld::Withheld;
-use crate::paths::folded;
+use crate::paths::{folded, text_in};
 use crate::read::Reading;
 use crate::read::solutions::Solutions;
 
@@ -41,6 +43,8 @@ pub struct Files {
     pub unselected: Vec<String>,
     /// The links to folders whose files are published although git ignores the link.
     pub linked: Vec<String>,
+    /// The code of the public exercises. Unlike the other paths, its paths begin at the root of the notebook.
+    pub code: Code,
 }
 
 impl Files {
@@ -58,13 +62,7 @@ impl Files {
 
     /// Decides on the owner's files by these rules, with all solutions shown, and without reading the course.
     pub fn of_owner(project: &Project, names: &mut Names) -> Result<Self> {
-        let mut left_out =
-            Publication::with(project, names)?.private.into_keys().collect::<BTreeSet<_>>();
-        let is_unread = |page: &String| {
-            is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
-        };
-        left_out.extend(listed_pages(project).map_err(Error::msg)?.into_iter().filter(is_unread));
-        let own = project.without_pages(left_out);
+        let own = Publication::own_pages(project, names)?;
         Self::with(&Outline::read(&own, true)?, &Withheld::default(), &|_| false, names)
     }
 
@@ -96,6 +94,7 @@ impl Files {
             return Ok(files);
         }
         let (users, imported) = (Users::of(outline, &pages, names)?, imported::copies(project)?);
+        files.code = users.code(names, &own)?;
         let used = users.uses.public.iter().chain(&users.uses.read);
         let partly_used: BTreeSet<_> =
             used.filter_map(|name| folder_of_a_tool(name.strip_prefix("src/")?)).collect();
@@ -122,12 +121,18 @@ impl Files {
         outline: &Outline<'_>,
         file: &str,
         names: &mut Names,
-        users: &Users,
+        users: &Users<'_>,
         is_imported: bool,
     ) -> Result<()> {
         let (name, uses) = (format!("src/{file}"), &users.uses);
         let in_text = reason_in_text(outline, file);
-        let reason = names.reason(&name)?.or(in_text);
+        let has_private_names =
+            file == ".gitignore" && has_rules_among_pages(outline.cache().project());
+        let reason = if has_private_names {
+            Some(Reason::PrivateUse)
+        } else {
+            names.reason(&name)?.or(in_text)
+        };
         let can_be_public = !matches!(in_text, Some(Reason::FrontMatter | Reason::Comments))
             && !file.ends_with(".git");
         if uses.public.contains(&name) && can_be_public {
@@ -136,16 +141,25 @@ impl Files {
             self.withhold(file, reason);
         } else if is_for_hosts(file) {
             // No page uses such a file, and none can withhold it.
-        } else if uses.private.contains(&name)
-            || goes_with_private_text(file, &users.private_pages, uses)
-        {
+        } else if self.code.sources.contains(&name) {
+            // An exercise's code is as public as its page.
+            self.unused.extend((!uses.read.contains(&name)).then(|| file.to_owned()));
+        } else if users.is_private(file) || uses.namesakes.contains(&name) {
             self.withhold(file, Reason::PrivateUse);
         } else if uses.read.contains(&name) {
             // A public page shows a part of it, or runs it.
-        } else if users.of_unlisted.contains(&name) {
+        } else if users.of_unlisted.private.contains(&name)
+            || users.of_unlisted.namesakes.contains(&name)
+        {
             self.withhold(file, Reason::UnlistedUse);
         } else if users.folders.holds_back(file) {
             self.withhold(file, Reason::PrivateFolder);
+        } else if users
+            .exercises
+            .page_of(&name)
+            .is_some_and(|page| users.private_pages.contains(&folded(page)))
+        {
+            self.withhold(file, Reason::PrivateUse);
         } else if is_imported {
             self.withhold(file, Reason::Unneeded);
         } else {
@@ -173,7 +187,7 @@ impl Files {
     }
 
     /// Returns the name under which a private file is reported: that of the dot folder around it, if there is one.
-    pub(crate) fn reported(file: &str) -> &str {
+    pub fn reported(file: &str) -> &str {
         let mut ends = file.match_indices('/').map(|(at, _)| &file[..at]);
         ends.find(|folder| folder.rsplit('/').next().is_some_and(is_dot_name)).unwrap_or(file)
     }
@@ -213,21 +227,51 @@ fn is_shipped(file: &str) -> bool {
 }
 
 /// The pages as the users of files, also those that SUMMARY.md does not list.
-#[derive(Default)]
-struct Users {
+struct Users<'a> {
+    exercises: Exercises<'a>,
     uses: Uses,
-    /// The files that unlisted pages use.
-    of_unlisted: BTreeSet<String>,
+    /// The uses of unlisted pages.
+    of_unlisted: Uses,
     /// The folded names of the private pages.
     private_pages: BTreeSet<String>,
     folders: Folders,
 }
 
-impl Users {
-    fn of(outline: &Outline<'_>, pages: &[String], names: &mut Names) -> Result<Self> {
+impl<'a> Users<'a> {
+    /// Returns whether private text uses a file, or the file goes with such text.
+    fn is_private(&self, file: &str) -> bool {
+        self.uses.private.contains(&format!("src/{file}"))
+            || goes_with_private_text(file, &self.private_pages, &self.uses)
+    }
+
+    /// Returns the code of the public pages, given the owner's `files`.
+    fn code(&self, names: &mut Names, files: &[String]) -> Result<Code> {
+        let mut candidates = BTreeSet::new();
+        for file in files {
+            let name = format!("src/{file}");
+            let is_used_elsewhere =
+                self.is_private(file) || self.of_unlisted.private.contains(&name);
+            let is_shown = self.uses.public.contains(&name) || self.uses.read.contains(&name);
+            if self.exercises.page_of(&name).is_some()
+                && (is_shown || !is_used_elsewhere)
+                && names.reason(&name)?.is_none()
+            {
+                candidates.insert(name);
+            }
+        }
+        Ok(self.exercises.code(&candidates))
+    }
+
+    fn of(outline: &'a Outline<'a>, pages: &[String], names: &mut Names) -> Result<Self> {
         let vault = &outline.reader.vault;
         let project = vault.cache.project();
-        let mut users = Self::default();
+        let mut users = Self {
+            exercises: Exercises::of(outline),
+            uses: Uses::default(),
+            of_unlisted: Uses::default(),
+            private_pages: BTreeSet::new(),
+            folders: Folders::default(),
+        };
         for page in outline.pages.keys() {
             users.folders.add(page, Pages::Public);
             users.uses.add(vault.cache.get(&format!("uses of {page}"), &[], || {
@@ -248,17 +292,19 @@ impl Users {
             }
             let is_included = users.uses.read.contains(&name);
             let whole = Page { name, path, text }.with_includes(project);
-            let all = Uses::of(vault, &whole, &Document::of("")).private;
+            let all = Uses::of(vault, &whole, &Document::of("")).only_private();
             if is_private {
                 users.private_pages.insert(folded(page));
-                users.uses.private.extend(all);
+                users.uses.add(all);
                 // An old version says nothing of the files beside it.
                 if !matches!(reason, Some(Reason::Backup | Reason::Dot)) {
                     users.folders.add(page, Pages::Private);
                 }
             } else {
-                users.uses.private.extend(Uses::of(vault, &whole, &visible(&whole)).private);
-                users.of_unlisted.extend(all.into_iter().filter(|_| !is_included));
+                users.uses.add(Uses::of(vault, &whole, &visible(&whole)).only_private());
+                if !is_included {
+                    users.of_unlisted.add(all);
+                }
             }
         }
         Ok(users)

@@ -107,14 +107,25 @@ impl Commit {
     }
 }
 
-/// Returns the file with the rules that no clone gets, and the path to `folder` that they begin with. Returns `None` if no
-/// repository has the folder.
-pub(super) fn local_rules(folder: &Path) -> Result<Option<(PathBuf, String)>> {
+/// A file of rules.
+pub(super) struct Rules {
+    pub(super) file: PathBuf,
+    /// The path to the pages, with which each rule begins.
+    pub(super) start: String,
+    /// The name of the work tree, unless it is the main one.
+    pub(super) tree: String,
+}
+
+/// Returns the rules for a folder that no clone gets. Returns `None` if no repository has the folder.
+pub(super) fn local_rules(folder: &Path) -> Result<Option<Rules>> {
     if place_of(folder)? != Place::Inside {
         return Ok(None);
     }
-    let asked = ["rev-parse", "--git-path", "info/exclude", "--show-prefix"];
+    let asked = ["rev-parse", "--git-path", "info/exclude", "--git-dir", "--show-prefix"];
     let said = answer(folder, run(folder, &asked))?;
     let mut lines = said.lines();
-    Ok(lines.next().map(|file| (folder.join(file), lines.next().unwrap_or_default().into())))
+    let mut next = || lines.next().unwrap_or_default();
+    let file = folder.join(next());
+    let tree = next().rsplit_once("/worktrees/").map_or("", |(_, name)| name).into();
+    Ok(Some(Rules { file, start: next().into(), tree }))
 }

@@ -10,13 +10,13 @@ use front::project::Project;
 use serde_json::{Value, json};
 use walkdir::WalkDir;
 
-use super::git::local_rules;
+use super::git::{Rules, local_rules};
 use crate::paths::{PRIVATE, PRIVATE_ATTACHMENTS, PRIVATE_RECORD, composed, with_slashes};
 
 /// The lines around our rules.
 const MARKS: [&str; 2] = [
-    "# Held back by `cargo book import`, which writes these lines anew.\n",
-    "# End of what is held back.\n",
+    "# Held back by `cargo book import`, which writes these lines anew.",
+    "# End of what is held back.",
 ];
 
 /// What imports have held back. All paths are relative to `src/`.
@@ -45,7 +45,7 @@ impl HeldBack {
             anyhow::Ok(held_back)
         };
         read().with_context(|| {
-            format!("{PRIVATE_RECORD} is damaged: delete it and src/.gitignore, and import your folders again")
+            format!("{PRIVATE_RECORD} is damaged: delete it, and import your folders again")
         })
     }
 
@@ -83,51 +83,71 @@ impl HeldBack {
     pub fn write(&self, project: &Project) -> Result<()> {
         let record = json!({ "paths": self.paths, "pages": self.pages });
         write_private(project, PRIVATE_RECORD, &format!("{record:#}\n"))?;
-        let (file, start) = rules_file(project)?;
-        let old = if file.exists() { shell::read_text(&file)? } else { String::new() };
-        let mut text = without_our_rules(&old);
+        let among_pages = Rules {
+            file: project.src().join(".gitignore"),
+            start: String::new(),
+            tree: String::new(),
+        };
+        // Stock mdBook publishes every file below `src/`. But without a repository, no other place protects a later one.
+        match local_rules(&project.src())? {
+            Some(local) => {
+                self.write_rules(&local).and_then(|()| Self::default().write_rules(&among_pages))
+            }
+            None => self.write_rules(&among_pages),
+        }
+    }
+
+    fn write_rules(&self, Rules { file, start, tree }: &Rules) -> Result<()> {
+        let is_among_pages = file.ends_with(".gitignore");
+        let old = if file.exists() { shell::read_text(file)? } else { String::new() };
+        // All work trees of a repository share one file.
+        let beginning =
+            if tree.is_empty() { MARKS[0].into() } else { format!("{} In {tree}.", MARKS[0]) };
+        let mut text = without_rules(&old, &|line| line == beginning);
         if !self.paths.is_empty() {
             text.extend((!text.is_empty() && !text.ends_with('\n')).then_some('\n'));
-            text += MARKS[0];
-            text.extend(start.is_empty().then_some("/.gitignore\n"));
+            text.extend([&beginning, "\n"]);
+            text.extend(is_among_pages.then_some("/.gitignore\n"));
             // Git composes the accents of names on macOS, but not those of its rules.
             text.extend(
                 self.paths.union(&self.composed).map(|path| rule(&format!("{start}{path}"))),
             );
-            text += MARKS[1];
+            text.extend([MARKS[1], "\n"]);
         }
         let written = match &*text {
             same if same == old => Ok(()),
-            "" if start.is_empty() => fs::remove_file(&file),
-            _ => fs::create_dir_all(file.with_file_name("")).and_then(|()| fs::write(&file, text)),
+            "" if is_among_pages => fs::remove_file(file),
+            _ => fs::create_dir_all(file.with_file_name("")).and_then(|()| fs::write(file, text)),
         };
         written.with_context(|| file.display().to_string())
     }
+
+    /// Returns the files, and the folders with a slash at their end.
+    pub fn paths(&self) -> &BTreeSet<String> {
+        &self.paths
+    }
 }
 
-/// Returns the file for our rules, and the path from the folder to which they apply to `src/`.
-///
-/// `src/.gitignore` works before there is a repository, and in each of several work trees. But if the owner has such a file,
-/// it may be committed.
-fn rules_file(project: &Project) -> Result<(PathBuf, String)> {
-    let file = project.src().join(".gitignore");
-    if !file.exists() || shell::read_text(&file)?.contains(MARKS[0].trim_end()) {
-        return Ok((file, String::new()));
-    }
-    // Without a repository, there is no other place. The rules then make git ignore the owner's file too.
-    Ok(local_rules(&project.src())?.unwrap_or((file, String::new())))
+/// Returns whether `src/.gitignore` has our rules, and so the names of private files.
+pub fn has_rules_among_pages(project: &Project) -> bool {
+    shell::read_text(project.src().join(".gitignore")).is_ok_and(|text| text.contains(MARKS[0]))
 }
 
 /// Returns the text of a file of rules without ours.
 pub(super) fn without_our_rules(text: &str) -> String {
+    without_rules(text, &|line| line.starts_with(MARKS[0]))
+}
+
+/// Removes our rules from the line that `begins` them.
+fn without_rules(text: &str, begins: &dyn Fn(&str) -> bool) -> String {
     let mut is_ours = false;
-    let is_owners = |line: &&str| {
-        let [begins, ends] = MARKS.map(|mark| mark.trim_end() == line.trim_end());
-        let is_owners = !is_ours && !begins;
-        is_ours = (is_ours || begins) && !ends;
-        is_owners
+    let is_kept = |line: &&str| {
+        is_ours |= begins(line.trim_end());
+        let is_kept = !is_ours;
+        is_ours &= line.trim_end() != MARKS[1];
+        is_kept
     };
-    text.split_inclusive('\n').filter(is_owners).collect()
+    text.split_inclusive('\n').filter(is_kept).collect()
 }
 
 /// Returns the line that matches exactly this path.

@@ -1,15 +1,13 @@
 //! The files that a page uses. All are named from the root of the notebook.
 //!
-//! A public use can publish a file, so it must be certain. For a private use, it is enough that the file's name is mentioned.
+//! A public use can publish a file, so it must be certain. For a private use, it is enough that the file's name is mentioned. But
+//! many exercises have a `main.py`, so their code is held back only by a name that leads to it.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::decoded;
 use front::project::Project;
-use front::script::{Script, is_python};
 use notes::dialects::visible;
 use notes::document::Document;
 use notes::html::{self, Token};
@@ -17,16 +15,14 @@ use notes::page::Page;
 use snippets::editable::{Program, editors};
 
 use crate::cache::kept;
-use crate::index::scripts;
-use crate::paths::beside;
+use crate::index::exercises::{Run, Sources, is_source};
+use crate::paths::{beside, file_at, text_in};
 use crate::read::{Vault, dialects};
 
 /// The attributes that name files.
 const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
 /// The endings of the attachments that make a browser load further files.
 const WITH_LINKS: [&str; 4] = [".css", ".htm", ".html", ".svg"];
-/// The size in bytes above which a file is not read, because it is neither a page nor a part of one.
-const LARGEST: u64 = 4 << 20;
 /// The greatest length of a file's name, in characters.
 const LONGEST_NAME: usize = 255;
 
@@ -39,9 +35,11 @@ pub(super) struct Uses {
     pub(super) read: BTreeSet<String>,
     /// Those that the remaining text uses.
     pub(super) private: BTreeSet<String>,
+    /// The source files elsewhere that have a name which the remaining text mentions.
+    pub(super) namesakes: BTreeSet<String>,
 }
 
-kept!(Uses { public, read, private });
+kept!(Uses { public, read, private, namesakes });
 
 impl Uses {
     /// Returns the uses of a page, given the `whole` of it and the part that is `published`.
@@ -72,16 +70,25 @@ impl Uses {
             let mut certain = linked(vault, whole);
             certain.extend(linked(vault, &Document::new(whole.name(), &hidden)));
             certain.extend(programs(vault, whole).difference(&uses.read).cloned());
-            uses.private.extend(mentioned(vault, &hidden, &certain));
+            for file in mentioned(vault, &hidden, &certain) {
+                let is_meant = !is_source(file.as_ref()) || leads_to(whole.name(), &hidden, &file);
+                if is_meant { &mut uses.private } else { &mut uses.namesakes }.insert(file);
+            }
             uses.private.extend(certain.difference(&uses.public).cloned());
         }
         uses
+    }
+
+    /// Forgets the uses of the public text.
+    pub(super) fn only_private(self) -> Self {
+        Self { private: self.private, namesakes: self.namesakes, ..Self::default() }
     }
 
     pub(super) fn add(&mut self, more: Self) {
         self.public.extend(more.public);
         self.read.extend(more.read);
         self.private.extend(more.private);
+        self.namesakes.extend(more.namesakes);
     }
 }
 
@@ -93,17 +100,6 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
         let shown = shown(project, page)?;
         files.extend(linked(&vault, &shown));
         files.extend(sources(&vault, &shown));
-    }
-    Ok(files)
-}
-
-/// Returns the files without which these pages below `src/` can be neither built nor tested.
-pub fn read_for(project: &Project, pages: &[String]) -> Result<BTreeSet<String>> {
-    let vault = Vault::new(project);
-    let of_scripts = scripts_of(project, pages)?.into_iter().flat_map(|script| script.files());
-    let mut files: BTreeSet<_> = of_scripts.map(|file| project.name_of(&file)).collect();
-    for page in pages {
-        files.extend(sources(&vault, &shown(project, page)?));
     }
     Ok(files)
 }
@@ -160,40 +156,34 @@ fn urls_in(css: &str) -> Vec<String> {
     urls.map(|(url, _)| url.trim_matches([' ', '"', '\'']).to_owned()).collect()
 }
 
-/// Returns the file to which an address in the file `from` leads.
-pub(crate) fn file_at(from: &str, address: &str) -> String {
-    let mut file = decoded(address.split(['#', '?']).next().unwrap_or_default());
-    if file.ends_with('/') {
-        file += "index.html";
-    }
-    match file.strip_prefix('/') {
-        Some(from_root) => beside("src/SUMMARY.md", from_root),
-        None => beside(from, &file),
-    }
-}
-
-/// Returns the Python that these pages below `src/` run, apart from that of their comments.
-pub fn scripts_of(project: &Project, pages: &[String]) -> Result<Vec<Script>> {
-    let mut found = Vec::new();
+/// Returns the files that these pages below `src/` include, and those of their programs.
+pub fn read_for(project: &Project, pages: &[String]) -> Result<BTreeSet<String>> {
+    let vault = Vault::new(project);
+    let mut files = BTreeSet::new();
     for page in pages {
-        let shown =
-            visible(&Page::read(project, &project.src().join(page))?.with_includes(project));
-        let runs = shown.directives("run");
-        found.extend(runs.iter().filter_map(|run| scripts::named_by(project, &shown, run)?.ok()));
+        files.extend(sources(&vault, &shown(project, page)?));
     }
-    Ok(found)
+    Ok(files)
 }
 
-/// Returns the files of a page's programs to edit, and the Python that it runs.
+/// Returns the files of a page's programs to edit, and the code that it runs.
 fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
-    let runs = page.directives("run");
-    let mut files: BTreeSet<_> =
-        runs.iter().flat_map(|run| scripts::files(&vault.cache, page, run)).collect();
-    // Readers see nothing of a script's data, so these get no further than other files that no page uses.
-    files.retain(|file| is_python(file));
+    let project = vault.cache.project();
+    let mut files = BTreeSet::new();
+    for directive in page.directives("run") {
+        let run = Run::of(project, page, &directive);
+        if run.as_ref().is_ok_and(|run| run.program().is_none()) {
+            continue;
+        }
+        // Any new file in the folder may belong to it.
+        vault.cache.keep_nothing();
+        // Readers see nothing of a program's data, so these get no further than other files that no page uses.
+        let code = run.iter().flat_map(|run| Sources::new(&vault.cache).of_run(run).code);
+        files.extend(code.map(|file| project.name_of(&file)));
+    }
     for editor in editors(page).into_iter().filter_map(|it| it.editor.ok()) {
         let opened = |file: &str| vault.cache.depend_on(&[file]);
-        let program = Program::read(vault.cache.project(), &editor.main, None, &opened);
+        let program = Program::read(project, &editor.main, None, &opened);
         files.extend(program.into_iter().flat_map(|it| it.files).map(|file| file.path));
         files
             .extend([Some(editor.main), editor.starter, editor.bare_starter].into_iter().flatten());
@@ -226,10 +216,21 @@ fn mentioned(vault: &Vault<'_>, text: &str, certain: &BTreeSet<String>) -> Vec<S
     files
 }
 
-/// Returns the text of a file that may be a page or a part of one. Pictures and the like would take minutes to parse.
-pub fn text_in(file: &Path) -> Option<String> {
-    fs::metadata(file).ok().filter(|it| it.len() <= LARGEST)?;
-    let text = shell::read_text(file)
-        .or_else(|_| fs::read(file).map(|it| String::from_utf8_lossy(&it).into_owned()));
-    text.ok().filter(|text| !text.contains('\0'))
+/// Returns whether a name in the `text` of a page means this file: the file lies beside the page, or the text also has its folder.
+fn leads_to(page: &str, text: &str, file: &str) -> bool {
+    let mut parts = file.rsplit('/');
+    let name = parts.next().unwrap_or_default();
+    let text = decoded(text).replace('\\', "/");
+    let mut path = name.to_owned();
+    // Every package has a `src/main.rs`, so only a path from the page, or one that begins with another folder, is certain.
+    for folder in parts {
+        if beside(page, &path) == file && text.contains(&path) {
+            return true;
+        }
+        path = format!("{folder}/{path}");
+        if !["src", "bin"].contains(&folder) && text.contains(&path) {
+            return true;
+        }
+    }
+    false
 }

@@ -5,8 +5,6 @@ use std::path::{self, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use super::Script;
-
 /// The environment variable that names an interpreter, as it does for `cargo book grade`.
 const VARIABLE: &str = "PYTHON";
 
@@ -16,6 +14,22 @@ const NAMES: [&str; 3] = ["python3", "python", "py"];
 /// Prints the interpreter's own path and its version. Python 2 and the placeholder of the Microsoft Store fail.
 const PROBE: &str =
     "import sys; sys.stdout.buffer.write((sys.executable + '\\n' + sys.version).encode())";
+
+/// Prints where the module in its argument comes from.
+const LOCATE: &str = "import importlib.util, sys
+spec = importlib.util.find_spec(sys.argv[1])
+print('missing' if not spec else 'package' if '-packages' in str(spec) else 'standard')";
+
+/// The place from which an interpreter loads a module.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// Every Python has it.
+    StandardLibrary,
+    /// It has been installed, as with pip.
+    Package,
+    /// It cannot be imported.
+    Missing,
+}
 
 /// An interpreter that starts.
 #[derive(Clone, Debug)]
@@ -54,11 +68,16 @@ impl Python {
         Some(Self { program: path::absolute(program).ok()?, version: version.to_owned() })
     }
 
-    /// Returns the command that runs a script in its folder.
-    pub fn command(&self, script: &Script) -> Command {
-        let mut command = Command::new(&self.program);
-        // Without `-B`, Python would write a folder `__pycache__` among the pages.
-        command.arg("-B").arg(&script.file).args(&script.arguments).current_dir(script.folder());
-        command
+    /// Says where a module is installed, without loading it.
+    pub fn origin_of(&self, module: &str) -> Origin {
+        let mut python = Command::new(&self.program);
+        // The current folder must not count, and the root of a file system has no modules.
+        let nowhere = self.program.ancestors().last().unwrap_or(&self.program);
+        python.args(["-c", LOCATE, module]).current_dir(nowhere);
+        match shell::output_of(&mut python).as_deref().map(str::trim) {
+            Ok("missing") => Origin::Missing,
+            Ok("package") => Origin::Package,
+            _ => Origin::StandardLibrary,
+        }
     }
 }

@@ -1,25 +1,21 @@
 //! Compiles and starts the program behind a `{{#run}}`. `code/examples/notebook` is the other side: environment
 //! variables ask it for a figure or for a lab.
 
-use std::fs::{self, File};
-use std::io::{BufRead as _, BufReader};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{self, Command, ExitStatus, Stdio};
-use std::thread::{self, sleep};
-use std::time::Duration;
+use std::process::{self, Command};
 
-use anyhow::{Context as _, Error, Result, anyhow, bail};
+use anyhow::{Context as _, Error, Result};
 use front::project::Project;
 use front::{examples, names};
 use serde_json::Value;
-use shell::Stopwatch;
-use snippets::deadline;
-use snippets::externs::{self, LIBRARY, artifacts};
+use snippets::externs::{self, LIBRARY};
 
-/// The greatest number of lines of a compiler's or a program's output that a page shows.
-const LINES: usize = 40;
+use super::cargo;
+use super::limits::{self, Setting};
+use super::output::Output;
 
-/// The picture of a run.
+/// The picture of a run, or the output of a program that draws none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drawn {
     pub(crate) html: String,
@@ -27,26 +23,27 @@ pub struct Drawn {
     pub(crate) has_lab: bool,
 }
 
-/// Runs the program that the words of a directive name, and returns its picture.
-pub(super) fn draw(project: &Project, id: &str, run: &str) -> Result<Drawn> {
+/// Runs the program that the words of a directive name, and returns its picture, or else what it prints.
+pub(super) fn draw(project: &Project, id: &str, run: &str, input: Option<&Path>) -> Result<Drawn> {
     let mut program = command(project, run)?;
-    let folder = project.target().join("runs");
-    let [figure, errors] = ["json", "txt"].map(|it| folder.join(format!("{}.{it}", process::id())));
-    let log = fs::create_dir_all(&folder).and_then(|()| File::create(&errors));
-    let log = log.with_context(|| errors.display().to_string())?;
+    let scratch = project.target().join("runs").join(process::id().to_string());
+    let figure = scratch.join("figure.json");
     program.env("NOTEBOOK_FIGURE", &figure).env("NOTEBOOK_FIGURE_ID", format!("{id}-static"));
-    let status = finish(program.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log));
-    let [figure, errors] = [figure, errors].map(|file| take(&file));
-    let status = status?;
-    if let Ok(figure) = serde_json::from_str::<Value>(&figure)
-        && let Some(html) = figure["html"].as_str()
-    {
+    let source = examples::named_in(project, run).and_then(|(_, file)| shell::read_text(file).ok());
+    let catches_panics =
+        source.is_some_and(|code| tokens::without_comments(&code).contains(" catch_unwind"));
+    let finished = limits::run(&program, &Setting { input, scratch: &scratch, catches_panics });
+    let figure: Value =
+        serde_json::from_slice(&fs::read(figure).unwrap_or_default()).unwrap_or_default();
+    // A leftover folder does no harm.
+    let _ = fs::remove_dir_all(&scratch);
+    let finished = finished?;
+    if let Some(html) = figure["html"].as_str().filter(|_| !finished.ended.was_stopped) {
         return Ok(Drawn { html: html.to_owned(), has_lab: figure["lab"] == true });
     }
-    if status.success() {
-        bail!("`{run}` draws no run: its `main` must call `Algorithm::main`");
-    }
-    Err(anyhow!("`{run}` fails:\n{}", beginning(errors.lines())))
+    let output = Output::of(&finished, project, &project.code());
+    let html = output.html(&format!("`{run}`"), &(run.to_owned() + &super::redirection(input)))?;
+    Ok(Drawn { html, has_lab: false })
 }
 
 /// Compiles the program that the words of a directive name, and returns the command with its options.
@@ -54,7 +51,7 @@ pub fn command(project: &Project, run: &str) -> Result<Command> {
     check_name(project, run)?;
     let words = shlex::split(run).context("a quotation mark is not closed")?;
     let (name, options) = words.split_first().context("name an example or a scenario")?;
-    let mut command = match example(project, name) {
+    let mut command = match examples::named_in(project, name) {
         Some((name, _)) => {
             examples::check_unique(project, &name).map_err(Error::msg)?;
             Command::new(compile(project, &name, &["--example", &name])?)
@@ -72,7 +69,7 @@ pub fn command(project: &Project, run: &str) -> Result<Command> {
 /// Fails if the words of a directive begin with a name that no example and no scenario has. Compiles nothing.
 pub(super) fn check_name(project: &Project, run: &str) -> Result<()> {
     let name = shlex::split(run).and_then(|words| words.into_iter().next());
-    let name = name.filter(|name| example(project, name).is_none());
+    let name = name.filter(|name| examples::named_in(project, name).is_none());
     name.map_or(Ok(()), |name| names::runs(project).check(&name).map_err(Error::msg))
 }
 
@@ -88,79 +85,11 @@ fn scenario(project: &Project, name: &str) -> Result<PathBuf> {
     shared
 }
 
-/// Returns the example with whose name the words of a directive begin.
-pub(super) fn example_in(project: &Project, run: &str) -> Option<(String, PathBuf)> {
-    example(project, run.split_whitespace().next()?)
-}
-
-/// Returns the name and the main file of the example that a directive names, with or without `.rs`, and with
-/// hyphens or underscores.
-fn example(project: &Project, name: &str) -> Option<(String, PathBuf)> {
-    let name = name.strip_suffix(".rs").unwrap_or(name);
-    let all = examples::all(project);
-    let is_alike = |example: &String| example.replace('-', "_") == name.replace('-', "_");
-    let alike = || all.iter().find(|(example, _)| is_alike(example));
-    all.iter().find(|(example, _)| example == name).or_else(alike).cloned()
-}
-
-/// Compiles a program, showing cargo's progress, and returns a copy that later builds leave alone. The error has the
-/// compiler's messages.
+/// Compiles a program of the notebook's workspace.
 fn compile(project: &Project, name: &str, selection: &[&str]) -> Result<PathBuf> {
-    let mut cargo = project.cargo("build");
-    cargo.args(selection).args(["--message-format=json-render-diagnostics", "--color=never"]);
-    let cargo = cargo.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-    let mut cargo = cargo.context("cannot start cargo")?;
-    let progress = cargo.stderr.take().context("cannot read cargo's messages")?;
-    let messages = thread::spawn(move || {
-        let lines = BufReader::new(progress).lines().map_while(Result::ok);
-        let lines = lines.filter(|line| !line.trim_start().starts_with("Finished"));
-        lines.inspect(|line| eprintln!("{line}")).collect::<Vec<_>>()
-    });
-    let output = cargo.wait_with_output().context("lost cargo")?;
-    let messages = messages.join().unwrap_or_default();
-    let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
-    match artifacts.iter().find_map(|artifact| artifact["executable"].as_str()) {
-        Some(program) if output.status.success() => {
-            shell::private(program.as_ref()).map_err(Error::msg)
-        }
-        _ => {
-            let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
-            Err(anyhow!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
-        }
-    }
-}
-
-/// Runs a program to its end, or stops it at the [limit](deadline::limit).
-fn finish(program: &mut Command) -> Result<ExitStatus> {
-    let lost = "cannot run the program";
-    let limit = deadline::limit()?;
-    let mut child = program.spawn().context(lost)?;
-    let mut stopwatch = Stopwatch::start(child.id());
-    loop {
-        if let Some(status) = child.try_wait().context(lost)? {
-            return Ok(status);
-        }
-        if stopwatch.spent() > limit {
-            child.kill().and_then(|()| child.wait()).context(lost)?;
-            bail!(deadline::too_long("the run")?);
-        }
-        sleep(Duration::from_millis(10));
-    }
-}
-
-/// Reads a temporary file, and deletes it. A missing file is empty.
-fn take(file: &Path) -> String {
-    let bytes = fs::read(file).unwrap_or_default();
-    let _ = fs::remove_file(file);
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-fn beginning<'a>(mut lines: impl Iterator<Item = &'a str>) -> String {
-    let text = lines.by_ref().take(LINES).collect::<Vec<_>>().join("\n").trim().to_owned();
-    match lines.count() {
-        0 => text,
-        more => format!("{text}\n… and {more} more lines"),
-    }
+    let mut build = project.cargo("build");
+    build.args(selection);
+    cargo::compile(build, name)
 }
 
 #[cfg(test)]
@@ -182,20 +111,26 @@ mod tests {
         let project = fixture.project();
         let drawn = |code: &str| {
             fs::write(project.code().join("examples/mine.rs"), code).unwrap();
-            draw(project, "id", "mine --caption \"a; $b\"").map(|drawn| drawn.html)
+            draw(project, "id", "mine --caption \"a; $b\"", None).map(|drawn| drawn.html)
         };
         assert_eq!(drawn(DRAWS).unwrap(), "old --caption|a; $b");
         assert_eq!(drawn(&DRAWS.replace("old", "new")).unwrap(), "new --caption|a; $b");
-        let mistyped = draw(project, "id", "Mine --seed 3").unwrap_err().to_string();
+        let mistyped = draw(project, "id", "Mine --seed 3", None).unwrap_err().to_string();
         assert_eq!(mistyped, "there is no example or scenario \"Mine\"; did you mean \"mine\"?");
         // A lab runs while its example is rebuilt, and Windows locks the file of a running program.
         let lab = command(project, "mine").unwrap();
         let rebuilt = shell::build(project.cargo("build").args(["--example", "mine"])).unwrap();
         assert_ne!(lab.get_program(), rebuilt);
+        let printed = drawn("fn main() { println!(\"1 < 2\"); }").unwrap();
+        assert!(printed.contains("prints:") && printed.contains(">1 &lt; 2<"), "{printed}");
         for (code, says) in [
             ("fn main() { missing(); }", "`mine` does not compile:\nerror[E0425]"),
             ("fn main() { panic!(\"on purpose\"); }", "on purpose"),
-            ("fn main() {}", "draws no run"),
+            ("fn main() { std::process::exit(1) }", "exit status is not 0"),
+            (
+                "fn main() { let _ = std::thread::spawn(|| panic!(\"lost\")).join(); }",
+                "panicked at examples/mine.rs:1:43: lost",
+            ),
         ] {
             let error = format!("{:#}", drawn(code).unwrap_err());
             assert!(error.contains(says), "{error}");

@@ -8,10 +8,12 @@
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::fs;
+use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
 use front::course::is_of_the_course;
 use front::project::Project;
+use notes::dialects::visible;
 use notes::page::{Page, sources_below};
 use notes::problem::Problem;
 use serde_json::{Map, Value, json};
@@ -81,7 +83,7 @@ impl<'a> Recordings<'a> {
 
     /// Returns the file of the example that the words of a directive name, and those that it runs if they count.
     pub(super) fn sources(&self, run: &str, code: Unchanged) -> Result<Vec<String>> {
-        let (project, example) = (self.project, program::example_in(self.project, run));
+        let (project, example) = (self.project, front::examples::named_in(self.project, run));
         let mut files: Vec<_> = example.iter().map(|(_, file)| project.name_of(file)).collect();
         let key = match (&example, code) {
             (Some(_), Unchanged::Example) => return Ok(files),
@@ -115,12 +117,12 @@ impl<'a> Recordings<'a> {
 pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
     let (mut recordings, sources) = (Map::new(), Recordings::new(project));
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
-        let record = |id: &str, run: &str| {
-            let drawn = program::draw(project, id, run)?;
+        let record = |id: &str, run: &str, input: Option<&Path>| {
+            let drawn = program::draw(project, id, run, input)?;
             recordings.insert(id.to_owned(), sources.entry(run, &drawn)?);
             Ok(drawn)
         };
-        let page = page.document();
+        let page = visible(&page.document());
         if let Some(problem) =
             super::replaced(&Cache::none(project), &page, record).problems(&page).first()
         {
@@ -140,10 +142,10 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let stale =
             "the first page would have to compile this run: run `cargo book bless --outputs`";
-        let look_up = |id: &str, run: &str| {
+        let look_up = |id: &str, run: &str, _: Option<&Path>| {
             recordings.find(id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
         };
-        let page = page.document();
+        let page = visible(&page.document());
         problems.extend(super::replaced(&Cache::none(project), &page, look_up).problems(&page));
     }
     (passed, problems)

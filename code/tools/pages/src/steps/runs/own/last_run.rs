@@ -1,6 +1,6 @@
-//! Keeps the output of a script until a file in its folder changes.
+//! Keeps the output of a program until a file in its folder changes.
 //!
-//! The cache of the pages keeps nothing whose inputs change while it is made. But a script may write a file in every run, and a
+//! The cache of the pages keeps nothing whose inputs change while it is made. But a program may write a file in every run, and a
 //! server builds again after each write, so it would never rest.
 
 use std::collections::BTreeMap;
@@ -8,46 +8,45 @@ use std::fs;
 use std::path::Path;
 
 use front::project::{Project, is_folder_of_a_tool};
-use front::script::{Script, is_python};
 use serde_json::{Value, json};
 use snippets::run_buttons::FOLDER;
 use walkdir::{DirEntry, WalkDir};
 use xxhash_rust::xxh64::xxh64;
 
-use super::Output;
+use super::{Output, OwnRun};
 use crate::cache;
+use crate::index::exercises::{Needs, is_source};
 
 /// The size in bytes above which a file's date stands for its content.
 const LARGEST: u64 = 4 << 20;
 
-/// The state of each file that a script may read.
+/// The state of each file that a program may read.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Inputs(BTreeMap<String, String>);
 
 impl Inputs {
-    /// Reads the script's folder, or the one above it if the script seems to use that. An edit of the `page` does not count.
-    pub(super) fn read(project: &Project, page: &str, script: &Script) -> Self {
-        let looks_up = script.looks_upwards();
-        // Outside the pages, the folder above may be a whole home.
-        let above =
-            script.folder().parent().filter(|above| looks_up && above.starts_with(project.src()));
-        let others = [project.root().join(page), project.src().join(FOLDER), project.target()];
+    /// Reads the program's folder, and the files elsewhere that it `needs`. An edit of the run's page does not count.
+    pub(super) fn read(project: &Project, run: &OwnRun<'_>, needs: &Needs) -> Self {
+        let others = [project.root().join(run.page), project.src().join(FOLDER), project.target()];
         let counts = |entry: &DirEntry| {
             let is_of_a_tool = entry.file_type().is_dir() && is_folder_of_a_tool(entry.path());
             let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
             !is_hidden && !is_of_a_tool && !others.iter().any(|other| other == entry.path())
         };
-        let all = WalkDir::new(above.unwrap_or(script.folder())).min_depth(1).follow_links(true);
-        let entries = all.into_iter().filter_entry(counts).flatten();
-        Self(
-            entries
-                .filter_map(|entry| Some((project.name_of(entry.path()), state_of(entry.path())?)))
-                .collect(),
-        )
+        let all = WalkDir::new(run.program.folder()).min_depth(1).follow_links(true);
+        let in_folder = all.into_iter().filter_entry(counts).flatten().map(DirEntry::into_path);
+        let files = in_folder.chain(needs.files().cloned());
+        Self(files.filter_map(|file| Some((project.name_of(&file), state_of(&file)?))).collect())
     }
 
-    fn of_python(&self) -> impl Iterator<Item = (&String, &String)> {
-        self.0.iter().filter(|(name, _)| is_python(name))
+    /// Adopts the lock files that Cargo has written since, which are no change by the owner or by the program.
+    pub(super) fn take_lock_files(&mut self, later: &Self) {
+        let locks = later.0.iter().filter(|(name, _)| name.ends_with("/Cargo.lock"));
+        self.0.extend(locks.map(|(name, state)| (name.clone(), state.clone())));
+    }
+
+    fn of_sources(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.0.iter().filter(|(name, _)| is_source(name.as_ref()))
     }
 }
 
@@ -59,7 +58,7 @@ fn state_of(file: &Path) -> Option<String> {
     Some(xxh64(&fs::read(file).ok()?, 0).to_string())
 }
 
-/// A run of a script.
+/// A run of a program.
 pub(super) struct LastRun {
     /// The files as it has left them.
     inputs: Inputs,
@@ -79,8 +78,9 @@ impl LastRun {
     ) -> Self {
         let has_written = before != after;
         let holds = if has_written {
-            // The owner may have saved a file meanwhile. If files change in two runs in a row, the script is writing them.
-            before.of_python().eq(after.of_python()) && previous.is_some_and(|run| run.has_written)
+            // The owner may have saved a file meanwhile. If files change in two runs in a row, the program is writing them.
+            before.of_sources().eq(after.of_sources())
+                && previous.is_some_and(|run| run.has_written)
         } else {
             // A failure may end without an edit, as when a package is installed. A run that hangs is too slow to repeat.
             output.has_passed || was_stopped

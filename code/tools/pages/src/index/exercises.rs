@@ -1,0 +1,262 @@
+//! An owner's exercises. An exercise is a page with the programs beside it: Python files of any name, or a Cargo package.
+//!
+//! The import, the rules for git, the tests, `cargo book exercise` and the index all ask this module.
+//!
+//! | question | answer in |
+//! | --- | --- |
+//! | what does a `{{#run}}` name? | [`Run`] |
+//! | which files does a program need? | [`Needs`] |
+//! | to which page does a source file belong? | `folders` |
+//! | which programs does no page run? | [`Exercises::unrun`] |
+//! | which exercises are there? | [`Exercises::list`] |
+
+mod folders;
+mod list;
+mod needs;
+mod package;
+mod program;
+mod python;
+mod run;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use front::course::markdown::headings;
+use front::course::{Exercise, is_of_the_course};
+use front::project::{Project, clean};
+use notes::document::Document;
+use notes::problem::Problem;
+
+use super::outline::Outline;
+use super::public::Names;
+use crate::cache::kept;
+use crate::paths::file_at;
+use folders::Folders;
+pub use list::OwnExercise;
+pub use needs::Needs;
+pub(crate) use needs::Sources;
+pub use program::{Program, is_source};
+pub use run::{Run, Target, split};
+
+/// What a page says about programs.
+#[derive(Default)]
+pub(crate) struct Mentions {
+    runs: Vec<Mention>,
+    /// The files and folders to which it links, from the root of the notebook.
+    links: Vec<String>,
+}
+
+/// A `{{#run}}`.
+struct Mention {
+    /// The file in which it was typed. As for an include, its paths lead from there.
+    file: String,
+    line: usize,
+    words: String,
+    /// The number of the exercise in whose section it stands.
+    exercise: Option<u32>,
+}
+
+kept!(Mentions { runs, links });
+kept!(Mention { file, line, words, exercise });
+
+impl Mentions {
+    /// Reads the `published` text of a page.
+    pub(crate) fn on(published: &Document) -> Self {
+        let mut mentions = Self::default();
+        for directive in published.directives("run") {
+            let Ok(words) = directive.words else { continue };
+            let start = directive.bytes.start;
+            let origin = published.origin(start);
+            let exercise = exercise_at(published, published.line_at(start));
+            mentions.runs.push(Mention {
+                file: origin.file.into(),
+                line: origin.line,
+                words,
+                exercise,
+            });
+        }
+        if !is_of_the_course(published.name()) {
+            let file = |target: &str| file_at(published.name(), target.trim_end_matches('/'));
+            mentions.links = published.links().iter().map(|link| file(&link.target)).collect();
+        }
+        mentions
+    }
+}
+
+/// Returns the number of the exercise whose section has this line.
+fn exercise_at(page: &Document, line: usize) -> Option<u32> {
+    let mut open: Option<(u32, usize)> = None;
+    for heading in headings(page.text()).iter().take_while(|heading| heading.line < line) {
+        open = match Exercise::in_title(&heading.text) {
+            Some((number, _)) => Some((number, heading.level)),
+            None => open.filter(|(_, level)| heading.level > *level),
+        };
+    }
+    open.map(|(number, _)| number)
+}
+
+/// A `{{#run}}` that is in order, with its place.
+pub struct Placed {
+    /// The page, below `src/`.
+    pub page: String,
+    /// The file and line at which it was typed, with its words.
+    pub place: Problem,
+    /// What it runs.
+    pub run: Run,
+    exercise: Option<u32>,
+}
+
+/// A program that no page runs, and the line that would run it.
+pub struct Unrun {
+    /// The page to which it belongs, below `src/`.
+    pub page: String,
+    /// The program.
+    pub program: Program,
+    /// The directive for that page.
+    pub line: String,
+}
+
+/// The code that goes with the pages of an outline, named from the root of the notebook.
+#[derive(Debug, Default)]
+pub struct Code {
+    /// The source files beside these pages, the programs that they run, and all that these import.
+    pub sources: BTreeSet<String>,
+    /// The files that the pages' runs cannot do without: their sources and their input.
+    pub required: BTreeSet<String>,
+    /// The other files that these runs name.
+    pub named: BTreeSet<String>,
+    /// The other files that any of the sources may read.
+    pub data: BTreeSet<String>,
+}
+
+/// The programs of a notebook, and their pages. The pages of its outline count as public.
+pub struct Exercises<'a> {
+    outline: &'a Outline<'a>,
+    sources: Sources<'a>,
+    folders: Folders,
+    /// All runs, in the order of the pages.
+    pub runs: Vec<Placed>,
+}
+
+impl<'a> Exercises<'a> {
+    /// Looks at the folders below `src/`, and runs nothing.
+    pub fn of(outline: &'a Outline<'a>) -> Self {
+        let project = outline.cache().project();
+        let mut runs = Vec::new();
+        for page in &outline.course.pages {
+            let mentions =
+                outline.pages.get(page).into_iter().flat_map(|facts| &facts.mentions.runs);
+            for Mention { file, line, words, exercise } in mentions {
+                let Ok(run) = Run::read(project, file, words) else { continue };
+                let place = Problem::at(file, *line, words);
+                runs.push(Placed { page: page.clone(), place, run, exercise: *exercise });
+            }
+        }
+        Self {
+            outline,
+            sources: Sources::new(outline.cache()),
+            folders: Folders::read(outline),
+            runs,
+        }
+    }
+
+    /// Returns the files that a run needs.
+    pub fn needs(&self, run: &Run) -> Needs {
+        self.sources.of_run(run)
+    }
+
+    /// Returns the code of the public pages. Of the sources beside them, only the `candidates` count, and what these need.
+    pub(crate) fn code(&self, candidates: &BTreeSet<String>) -> Code {
+        let mut of_runs = Needs::default();
+        self.runs.iter().for_each(|placed| of_runs.add(self.needs(&placed.run)));
+        let mut all = of_runs.clone();
+        let mut with_data: Vec<_> =
+            self.runs.iter().filter_map(|placed| placed.run.program()).cloned().collect();
+        for (file, _) in self.public_sources() {
+            if candidates.contains(&self.project().name_of(file)) {
+                all.add(self.sources.of_file(file));
+                with_data.extend(Program::at(file).filter(Program::stands_for_folder));
+            }
+        }
+        // No reading of Python finds all files that it opens, so the folder of such a program is its data.
+        for program in with_data.iter().filter(|program| matches!(program, Program::Python(_))) {
+            all.data.extend(self.folders.all_of_its_own(program.folder()));
+        }
+        let is_open = |file: &&PathBuf| !self.folders.is_among_private_pages(file);
+        let name = |file: &PathBuf| self.project().name_of(file);
+        Code {
+            sources: all.code.iter().map(name).collect(),
+            required: of_runs.code.iter().chain(&of_runs.input).map(name).collect(),
+            named: of_runs.data.iter().filter(is_open).map(name).collect(),
+            data: all.data.iter().filter(is_open).map(name).collect(),
+        }
+    }
+
+    /// Returns the page below `src/` to which a source file belongs, be it public or not.
+    pub(crate) fn page_of(&self, file: &str) -> Option<&str> {
+        self.folders.pages_of_sources.get(&self.project().root().join(file)).map(String::as_str)
+    }
+
+    /// Returns the programs of public pages that no page runs, and that no test therefore covers.
+    pub fn unrun(&self) -> Vec<Unrun> {
+        let mut covered = BTreeSet::new();
+        self.runs.iter().for_each(|placed| covered.extend(self.needs(&placed.run).code));
+        let mut programs = self.programs();
+        programs.retain(|(program, _)| !covered.contains(program.file()));
+        let unrun = |(program, page): (Program, &str)| {
+            let path = relative(folder_of(&self.project().src().join(page)), program.path());
+            let quote = if path.contains(char::is_whitespace) { "\"" } else { "" };
+            let input =
+                if self.sources.of_program(&program).reads_input { " < input.txt" } else { "" };
+            let line = format!("{{{{#run {quote}{path}{quote}{input}}}}}");
+            Unrun { page: page.into(), program, line }
+        };
+        programs.into_iter().map(unrun).collect()
+    }
+
+    /// Returns the programs beside the public pages, each with its page. A module that others import is no program.
+    fn programs(&self) -> Vec<(Program, &str)> {
+        let mut imported = BTreeSet::new();
+        for (file, _) in self.public_sources() {
+            imported.extend(self.sources.imported_by(file));
+        }
+        let program = |(file, page): (&PathBuf, &'a str)| {
+            Some((self.sources.program_in(file, imported.contains(file))?, page))
+        };
+        let mut programs: Vec<_> = self.public_sources().filter_map(program).collect();
+        // The lists are published, so they must not name what is held back.
+        let mut names = Names::new(self.project().root());
+        programs.retain(|(program, _)| {
+            names.reason(&self.project().name_of(program.file())).is_ok_and(|why| why.is_none())
+        });
+        programs
+    }
+
+    fn public_sources(&self) -> impl Iterator<Item = (&PathBuf, &'a str)> {
+        let all = self.folders.pages_of_sources.iter();
+        all.filter_map(|(file, page)| {
+            Some((file, self.outline.pages.get_key_value(page)?.0.as_str()))
+        })
+    }
+
+    fn project(&self) -> &'a Project {
+        self.outline.cache().project()
+    }
+}
+
+fn folder_of(file: &Path) -> &Path {
+    file.parent().unwrap_or(file)
+}
+
+/// Returns the path that a string names from a folder, with either kind of slash.
+fn joined(folder: &Path, path: &str) -> PathBuf {
+    clean(&folder.join(path.replace('\\', "/")))
+}
+
+/// Returns the way from a folder to a path in or below it.
+fn relative(folder: &Path, path: &Path) -> String {
+    let way = crate::paths::with_slashes(path.strip_prefix(folder).unwrap_or(path));
+    if way.is_empty() { ".".into() } else { way }
+}

@@ -1,0 +1,120 @@
+//! What the files of a Cargo package say about other files.
+
+use std::path::{Path, PathBuf};
+
+use tokens::{Kind, tokens_of_piece};
+
+use super::program::{MANIFEST, is_rust};
+use super::{folder_of, joined};
+use crate::index::exercises::folders::files_below;
+
+/// The files beside a manifest that Cargo reads by itself.
+const BESIDE_MANIFEST: [&str; 2] = ["Cargo.lock", "rust-toolchain.toml"];
+
+/// A file of Rust.
+#[derive(Default)]
+pub(super) struct Source {
+    pub(super) strings: Vec<String>,
+    /// The names of the modules that it declares.
+    pub(super) modules: Vec<String>,
+    /// The paths that the compiler reads: those of `include_str!` and the like, and of `#[path]`.
+    pub(super) included: Vec<String>,
+    pub(super) has_main: bool,
+    pub(super) reads_input: bool,
+    pub(super) catches_panics: bool,
+}
+
+impl Source {
+    pub(super) fn of(text: &str) -> Self {
+        let tokens = tokens_of_piece(text.trim_start_matches('\u{feff}'));
+        let mut source = Self::default();
+        for (at, token) in tokens.iter().enumerate() {
+            let before = |by: usize| at.checked_sub(by).map_or("", |at| tokens[at].text);
+            source.has_main |= token.is("main") && before(1) == "fn";
+            source.reads_input |= token.is("stdin") && before(1) != ".";
+            source.catches_panics |= token.is("catch_unwind");
+            source.modules.extend((token.is(";") && before(2) == "mod").then(|| before(1).into()));
+            let Some(string) = token.text.split('"').nth(1).filter(|_| token.kind == Kind::Literal)
+            else {
+                continue;
+            };
+            let is_included = before(3).starts_with("include") && before(2) == "!"
+                || [before(3), before(2)] == ["[", "path"];
+            if is_included { &mut source.included } else { &mut source.strings }
+                .push(string.into());
+        }
+        source
+    }
+
+    /// Returns the files that the compiler reads because of this one, which lies at `file`.
+    pub(super) fn compiled_with(&self, file: &Path) -> Vec<PathBuf> {
+        let mut files: Vec<_> =
+            self.included.iter().map(|path| joined(folder_of(file), path)).collect();
+        for module in &self.modules {
+            for folder in [folder_of(file), &file.with_extension("")] {
+                files.extend([
+                    folder.join(format!("{module}.rs")),
+                    folder.join(module).join("mod.rs"),
+                ]);
+            }
+        }
+        files.retain(|file| file.is_file());
+        files
+    }
+}
+
+/// Returns the files that each program of a package needs: its library, the packages and files that its manifest names
+/// with `path`, and the manifest of its workspace. Its further programs may belong to other pages.
+pub(super) fn shared_code(manifest: &Path) -> Vec<PathBuf> {
+    let package = folder_of(manifest);
+    let mut files = files_below(&package.join("src"));
+    files.retain(|file| is_rust(file) && !file.starts_with(package.join("src/bin")));
+    files.push(package.join("build.rs"));
+    for path in paths_in(&text_of(manifest)).into_iter().map(|path| joined(package, path)) {
+        files.push(if path.is_dir() { path.join(MANIFEST) } else { path });
+    }
+    files.extend(workspace_of(package));
+    files.retain(|file| file.is_file());
+    files
+}
+
+/// Returns the files beside a manifest that a build uses if they exist.
+pub(super) fn optional_files(manifest: &Path) -> impl Iterator<Item = PathBuf> {
+    let files = BESIDE_MANIFEST.iter().map(|name| manifest.with_file_name(name));
+    files.filter(|file| file.is_file())
+}
+
+/// Returns the nearest manifest with a workspace, in or above a package.
+pub(super) fn workspace_of(package: &Path) -> Option<PathBuf> {
+    let mut manifests = package.ancestors().map(|folder| folder.join(MANIFEST));
+    manifests
+        .find(|file| text_of(file).lines().any(|line| line.trim_start().starts_with("[workspace")))
+}
+
+/// Returns the values of all keys called `path`. A TOML parser would lengthen the wait for the first page.
+fn paths_in(manifest: &str) -> Vec<&str> {
+    let mut paths = Vec::new();
+    for line in manifest.lines().filter(|line| !line.trim_start().starts_with('#')) {
+        for after_key in line.split("path").skip(1) {
+            let Some(value) = after_key.trim_start().strip_prefix('=') else { continue };
+            paths.extend(value.split(['"', '\'']).nth(1));
+        }
+    }
+    paths
+}
+
+fn text_of(file: &Path) -> String {
+    shell::read_text(file).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_is_found_in_every_form_of_a_dependency() {
+        let manifest = "a = { path = \"../a\", version = \"1\" }\r\nb.path='b'\n# c = { path = \"c\" }\n\
+                        pathdiff = \"1\"\n[[bin]]\npath = \"x.rs\" # mine\n";
+        assert_eq!(paths_in(manifest), ["../a", "b", "x.rs"]);
+    }
+}

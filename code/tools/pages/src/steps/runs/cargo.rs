@@ -1,0 +1,116 @@
+//! Compiles the program of a page with Cargo.
+
+use std::io::{BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::thread;
+
+use anyhow::{Context as _, Error, Result, anyhow, bail, ensure};
+use front::project::Project;
+use serde_json::Value;
+use snippets::externs::artifacts;
+
+use crate::cache;
+
+/// The greatest number of lines of the compiler's messages that a page shows.
+const LINES: usize = 40;
+/// The folder in which the owner's packages are built, below that of all build results.
+const FOLDER: &str = "packages";
+
+/// Compiles the program of an owner's package that begins at `main`. If that is the manifest, it is the one of `cargo run`.
+pub(super) fn in_package(project: &Project, package: &Path, main: &Path) -> Result<PathBuf> {
+    let manifest = package.join("Cargo.toml");
+    let cargo = |subcommand: &str| {
+        let mut cargo = shell::cargo();
+        // The configuration in the package's own folder would not reach a clone, because it is a dot-file.
+        cargo.arg(subcommand).arg("--manifest-path").arg(&manifest).current_dir(project.root());
+        cargo
+    };
+    let described =
+        cargo("metadata").args(["--no-deps", "--format-version=1", "--color=never"]).output();
+    let described = described.context("cannot start cargo")?;
+    let complaint = String::from_utf8_lossy(&described.stderr);
+    ensure!(
+        described.status.success(),
+        "Cargo cannot read the package:\n{}",
+        beginning(complaint.lines())
+    );
+    let workspace: Value = serde_json::from_slice(&described.stdout)?;
+    let (option, name) = target_of(&workspace, &manifest, main)?;
+    // Cargo would mix up two packages of one name in one folder.
+    let own_folder = cache::hash(&[workspace["workspace_root"].as_str().unwrap_or_default()]);
+    let target = project.target().join(FOLDER).join(own_folder);
+    let mut build = cargo("build");
+    build
+        .args([option, name])
+        .arg("--target-dir")
+        .arg(&target)
+        .env("CARGO_BUILD_BUILD_DIR", &target);
+    compile(build, name)
+}
+
+/// Returns the option and the name with which Cargo builds a program.
+fn target_of<'a>(
+    workspace: &'a Value,
+    manifest: &Path,
+    main: &Path,
+) -> Result<(&'static str, &'a str)> {
+    let is_at = |path: &Value, file: &Path| {
+        path.as_str()
+            .is_some_and(|path| Path::new(path).canonicalize().ok() == file.canonicalize().ok())
+    };
+    let mut packages = workspace["packages"].as_array().into_iter().flatten();
+    let package = packages.find(|package| is_at(&package["manifest_path"], manifest));
+    let package = package.context("this is a workspace: name the folder of one of its packages")?;
+    let targets = || package["targets"].as_array().into_iter().flatten();
+    let programs: Vec<_> = targets().filter(|target| target["kind"][0] == "bin").collect();
+    let chosen = match programs[..] {
+        _ if main != manifest => targets().find(|target| is_at(&target["src_path"], main)),
+        [only] => Some(only),
+        _ => programs.iter().copied().find(|target| target["name"] == package["default_run"]),
+    };
+    match chosen.map(|target| (target["kind"][0].as_str(), target["name"].as_str())) {
+        Some((Some("bin"), Some(name))) => Ok(("--bin", name)),
+        Some((Some("example"), Some(name))) => Ok(("--example", name)),
+        None if main == manifest && programs.len() > 1 => {
+            bail!("the package has several programs: name the file of one, as in src/bin/NAME.rs")
+        }
+        _ => bail!(
+            "no program of its package begins here: name a file with a `main`, such as src/main.rs"
+        ),
+    }
+}
+
+/// Runs a `cargo build` of one program, showing its progress, and returns a copy that later builds leave alone. The error has
+/// the compiler's messages.
+pub(super) fn compile(mut cargo: Command, name: &str) -> Result<PathBuf> {
+    cargo.args(["--message-format=json-render-diagnostics", "--color=never"]);
+    let cargo = cargo.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let mut cargo = cargo.context("cannot start cargo")?;
+    let progress = cargo.stderr.take().context("cannot read cargo's messages")?;
+    let messages = thread::spawn(move || {
+        let lines = BufReader::new(progress).lines().map_while(Result::ok);
+        let lines = lines.filter(|line| !line.trim_start().starts_with("Finished"));
+        lines.inspect(|line| eprintln!("{line}")).collect::<Vec<_>>()
+    });
+    let output = cargo.wait_with_output().context("lost cargo")?;
+    let messages = messages.join().unwrap_or_default();
+    let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
+    match artifacts.iter().find_map(|artifact| artifact["executable"].as_str()) {
+        Some(program) if output.status.success() => {
+            shell::private(program.as_ref()).map_err(Error::msg)
+        }
+        _ => {
+            let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
+            Err(anyhow!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
+        }
+    }
+}
+
+fn beginning<'a>(mut lines: impl Iterator<Item = &'a str>) -> String {
+    let text = lines.by_ref().take(LINES).collect::<Vec<_>>().join("\n").trim().to_owned();
+    match lines.count() {
+        0 => text,
+        more => format!("{text}\n… and {more} more lines"),
+    }
+}

@@ -1,0 +1,92 @@
+//! Runs the program of a page within its limits, and notices the failures that its exit status hides.
+
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+use anyhow::{Context as _, Result};
+use snippets::deadline::{self, Ended};
+
+/// Gives the command in its arguments 2 GB. Some systems refuse the limit.
+const WITH_MEMORY_LIMIT: &str = "ulimit -d 2097152 2>/dev/null; exec \"$@\"";
+
+/// The module that notes uncaught exceptions, and the variable that tells it where.
+const HOOKS: &str = include_str!("sitecustomize.py");
+const UNCAUGHT: &str = "NOTEBOOK_UNCAUGHT";
+
+/// The end of the hint that Rust prints after the first panic of a process.
+const AFTER_A_PANIC: &str = "environment variable to display a backtrace";
+
+/// A program that has ended.
+pub(super) struct Finished {
+    pub(super) ended: Ended,
+    /// The first exception or panic that has ended a thread, a task or a child, although the exit status is 0.
+    pub(super) uncaught: Option<String>,
+}
+
+/// The circumstances of a run.
+pub(super) struct Setting<'a> {
+    /// The file that is its standard input.
+    pub(super) input: Option<&'a Path>,
+    /// A folder that no other run uses meanwhile.
+    pub(super) scratch: &'a Path,
+    /// Whether its code calls `catch_unwind`.
+    pub(super) catches_panics: bool,
+}
+
+pub(super) fn run(program: &Command, setting: &Setting<'_>) -> Result<Finished> {
+    let Setting { input, scratch, catches_panics } = *setting;
+    let hooks = scratch.join("hooks");
+    let record = scratch.join("uncaught.txt");
+    fs::create_dir_all(&hooks)
+        .and_then(|()| fs::write(hooks.join("sitecustomize.py"), HOOKS))
+        .and_then(|()| fs::write(&record, ""))
+        .with_context(|| scratch.display().to_string())?;
+    let mut command = with_memory_limit(program);
+    // Any program may start Python, so all get these.
+    let owners = env::var_os("PYTHONPATH").filter(|path| !path.is_empty());
+    let path = [hooks].into_iter().chain(owners.iter().flat_map(env::split_paths));
+    command.env("PYTHONPATH", env::join_paths(path)?).env(UNCAUGHT, &record);
+    // Unbuffered, so that a traceback follows the lines that were printed before it.
+    command.envs([("PYTHONUNBUFFERED", "1"), ("PYTHONUTF8", "1"), ("PYTHONIOENCODING", "utf-8")]);
+    // Nobody would close the window of a plot, and no `__pycache__` belongs among the pages.
+    command.envs([("NO_COLOR", "1"), ("MPLBACKEND", "Agg"), ("PYTHONDONTWRITEBYTECODE", "1")]);
+    let ended = deadline::whole_output_in_time(&mut command, input, scratch)?;
+    let exception = shell::read_text(&record)?.lines().next().map(str::to_owned);
+    let uncaught = exception.or_else(|| panic_in(&ended.said, catches_panics));
+    Ok(Finished { uncaught: uncaught.filter(|_| ended.has_passed), ended })
+}
+
+fn with_memory_limit(program: &Command) -> Command {
+    let mut command = Command::new(if cfg!(unix) { "sh".as_ref() } else { program.get_program() });
+    if cfg!(unix) {
+        command.args(["-c", WITH_MEMORY_LIMIT, "sh"]).arg(program.get_program());
+    }
+    command.args(program.get_args());
+    command.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    if let Some(folder) = program.get_current_dir() {
+        command.current_dir(folder);
+    }
+    command
+}
+
+/// Describes the first panic that Rust has reported. It has no hook that can be set from outside, so its report must do.
+///
+/// A main thread that goes on after a panic has caught it, if the program `catches_panics`. Otherwise it is a child's.
+fn panic_in(output: &str, catches_panics: bool) -> Option<String> {
+    if !output.contains(AFTER_A_PANIC) {
+        return None;
+    }
+    let mut lines = output.lines();
+    while let Some(line) = lines.next() {
+        let report = line.strip_prefix("thread '").filter(|rest| rest.ends_with(':'));
+        let Some((thread, place)) = report.and_then(|rest| rest.split_once(" panicked at ")) else {
+            continue;
+        };
+        if !(catches_panics && thread.starts_with("main'")) {
+            let message = lines.next().unwrap_or_default();
+            return Some(format!("a thread or a child has panicked at {place} {message}"));
+        }
+    }
+    None
+}
