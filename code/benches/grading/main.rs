@@ -17,9 +17,9 @@ fn main() -> Result<(), String> {
     let names: Vec<_> = env::args().skip(1).filter(|it| !it.starts_with('-')).collect();
     let mut templates: Vec<_> = TEMPLATES.iter().collect();
     templates.retain(|template| names.is_empty() || names.iter().any(|it| it == template.name));
-    let code = Path::new(env!("CARGO_MANIFEST_DIR")).parent().ok_or("no folder above")?;
+    let code = &shell::code_folder();
     // All templates use one folder, so that the simulator is compiled once.
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("graded");
+    let folder = shell::scratch_folder().join("graded");
     if env::args().any(|it| it == "--python") {
         return python::compare(&templates, code, &folder);
     }

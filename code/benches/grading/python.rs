@@ -114,7 +114,7 @@ fn python(code: &Path, file: &Path, option: &str, passes: bool) -> Result<f64, S
 
 fn page(code: &Path, name: &str, file: &Path, passes: bool) -> Result<f64, String> {
     let script = code.join("tests/browser/python-bench.mjs");
-    let site = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("book");
+    let site = shell::scratch_folder().with_file_name("book");
     let said = run(Command::new("node").arg(script).arg(site).arg(name).arg(file), passes)?;
     said.trim().parse().map_err(|_| said.clone())
 }

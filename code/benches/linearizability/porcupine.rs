@@ -42,10 +42,10 @@ type Checked = (Option<bool>, f64);
 impl Porcupine {
     /// Builds the program that calls it.
     pub(crate) fn build(checkout: &Path, go: &Path) -> Result<Self, String> {
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("porcupine");
+        let folder = shell::scratch_folder().join("porcupine");
         std::fs::create_dir_all(&folder).map_err(text)?;
         let checkout = checkout.canonicalize().map_err(text)?;
-        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("peers/porcupine");
+        let source = shell::package_folder().join("peers/porcupine");
         for file in ["main.go", "go.mod"] {
             std::fs::copy(source.join(file), folder.join(file)).map_err(text)?;
         }

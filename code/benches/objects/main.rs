@@ -54,7 +54,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 /// Builds `check-history` and returns its path.
 fn built() -> Result<PathBuf, Box<dyn Error>> {
-    let code = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let code = shell::package_folder().join("..");
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["build", "--release", "-p", "check-history"]).current_dir(code);
     Ok(shell::build(&mut cargo)?)

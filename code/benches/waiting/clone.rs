@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -97,7 +97,7 @@ impl Server {
 impl Clone {
     pub(crate) fn new() -> Result<Self, String> {
         let clone = Clone(TempDir::with_prefix("waiting-").map_err(|error| error.to_string())?);
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let root = shell::package_folder().join("../..");
         let mut git = Command::new("git");
         run(git.args(["clone", "--quiet"]).arg(root).arg(clone.root()))?;
         if let Some(commit) = std::env::args().skip_while(|it| it != "--commit").nth(1) {

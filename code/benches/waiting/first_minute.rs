@@ -1,6 +1,5 @@
 //! The first commands of a reader in a fresh clone.
 
-use std::path::Path;
 use std::process::Command;
 
 use crate::PAGE;
@@ -80,7 +79,7 @@ fn processor_time(name: &str, seconds: f64) -> Figure {
 /// Makes an edit of exercise 4 in a browser, and waits for its verdict.
 fn reject_in_browser(address: &str, text: &str) -> Result<(), String> {
     let mut node = Command::new("node");
-    node.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/browser"));
+    node.current_dir(shell::package_folder().join("../tests/browser"));
     let said = shell::output_of(node.args(["first-verdict.mjs", address, text]));
     // Without a browser, the script succeeds too, and says that it was skipped.
     match said.map_err(|error| format!("node first-verdict.mjs: {error}"))?.trim() {

@@ -68,7 +68,7 @@ fn per_message(name: &str) -> Result<Figure, Box<dyn Error>> {
 
 /// Plays this many runs under Valgrind. Returns the numbers of instructions and of messages delivered.
 fn count(name: &str, runs: u64) -> Result<(u64, u64), Box<dyn Error>> {
-    let profile = format!("{}/instructions.cachegrind", env!("CARGO_TARGET_TMPDIR"));
+    let profile = format!("{}/instructions.cachegrind", shell::scratch_folder().display());
     let output = Command::new("valgrind")
         .args(["--tool=cachegrind", "--cache-sim=no"])
         .arg(format!("--cachegrind-out-file={profile}"))

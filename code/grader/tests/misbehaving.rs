@@ -15,7 +15,7 @@ use distsys::service::*;
 use distsys::spec::Violation;
 use grader::OwnTests;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
 /// The kinds of misbehaviour, each with texts that the grader must print, and its exit code. The
@@ -193,7 +193,7 @@ fn name_of(kind: &str) -> String {
 
 /// Returns the project folder of a test, below which the grader stores failures.
 fn project(test: &str) -> PathBuf {
-    Path::new(env!("CARGO_TARGET_TMPDIR")).join(test)
+    shell::scratch_folder().join(test)
 }
 
 /// Returns the command that starts this program as a project with this kind of misbehaviour.

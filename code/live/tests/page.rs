@@ -17,7 +17,7 @@ struct Program {
 
 impl Program {
     fn start(configure: impl FnOnce(&mut Command)) -> Self {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_unbuffered-link"));
+        let mut command = Command::new(shell::program!("unbuffered-link"));
         command.arg("--no-open").stdout(Stdio::piped()).env_remove("CARGO_MANIFEST_DIR");
         configure(&mut command);
         let mut child = command.spawn().unwrap();

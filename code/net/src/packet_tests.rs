@@ -8,7 +8,6 @@ use crate::roll_call::Heading;
 use crate::wire::{NODE_VERSION, Wire, decode, encode};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
-use std::path::Path;
 
 /// Decodes a value, which must be encoded in the same way again.
 pub(crate) fn as_text<T: Wire + Debug>(bytes: &[u8]) -> Result<String, String> {
@@ -19,7 +18,7 @@ pub(crate) fn as_text<T: Wire + Debug>(bytes: &[u8]) -> Result<String, String> {
 #[test]
 fn the_frames_of_this_version_say_what_they_said() {
     let name = format!("tests/packets/version-{NODE_VERSION}.txt");
-    let fixture = shell::read_text(Path::new(env!("CARGO_MANIFEST_DIR")).join(&name)).expect(&name);
+    let fixture = shell::read_text(shell::package_folder().join(&name)).expect(&name);
     let algorithms = algorithms();
     let mut untested: BTreeSet<_> = algorithms.iter().map(|algorithm| algorithm.name).collect();
     for line in fixture.lines() {

@@ -2,11 +2,10 @@
 
 use distsys::draw::{Style, figure};
 use distsys::sim::{Text, Trace};
-use std::path::Path;
 
 /// Compares `actual` with a golden file.
 pub(crate) fn check(name: &str, actual: &str) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("golden");
+    let folder = shell::package_folder().join("golden");
     support::golden::check_file(&folder.join(name), actual);
 }
 

@@ -64,7 +64,7 @@ impl Hosts {
     /// Returns a command that runs the program on this host.
     fn command(&self, host: usize) -> Command {
         let mut command = Command::new("ip");
-        command.args(["netns", "exec", &self.names[host], env!("CARGO_BIN_EXE_cluster"), "raft"]);
+        command.args(["netns", "exec", &self.names[host], &shell::program!("cluster"), "raft"]);
         command
     }
 

@@ -53,7 +53,7 @@ impl Machines {
 
     pub(super) fn command(&self, node: NodeId) -> Command {
         let peers: Vec<_> = self.addresses.iter().map(ToString::to_string).collect();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_cluster"));
+        let mut command = Command::new(shell::program!("cluster"));
         command.args([
             self.algorithm,
             "--no-fsync",

@@ -6,12 +6,13 @@ use net::maelstrom::driver::Driver;
 use serde_json::{Value, json};
 use std::path::Path;
 
-const PROGRAM: &str = env!("CARGO_BIN_EXE_maelstrom");
+static PROGRAM: std::sync::LazyLock<String> =
+    std::sync::LazyLock::new(|| shell::program!("maelstrom"));
 
 /// Sends these requests from one client, one after the other, and compares the exchange with a
 /// golden file.
 fn exchange(workload: &str, nodes: u32, requests: &[Value]) {
-    let mut driver = Driver::start(Path::new(PROGRAM), workload, nodes).unwrap();
+    let mut driver = Driver::start(Path::new(PROGRAM.as_str()), workload, nodes).unwrap();
     let begin = std::time::Instant::now();
     // The first request may find no leader yet. Repeat it, and record only the last attempt.
     while driver.ask(0, requests[0].clone()).unwrap()["code"] == 0 {
@@ -94,7 +95,7 @@ fn each_workload_keeps_its_guarantee_with_many_clients() {
         "lin-kv",
         "txn-rw-register",
     ] {
-        drive(Path::new(PROGRAM), workload, 3, false)
+        drive(Path::new(PROGRAM.as_str()), workload, 3, false)
             .unwrap_or_else(|error| panic!("{workload}: {error}"));
     }
 }
@@ -113,7 +114,7 @@ fn the_driver_rejects_nodes_that_lie() {
         ("kafka", "s/send_ok/error/", "nothing was tested"),
     ] {
         // A child writes the script: a file that this process has open for writing could not be started.
-        let script = format!("#!/bin/sh\n'{PROGRAM}' \"$1\" | sed -u '{lie}'\n");
+        let script = format!("#!/bin/sh\n'{}' \"$1\" | sed -u '{lie}'\n", *PROGRAM);
         let liar = folder.join(workload);
         let mut write = std::process::Command::new("sh");
         write.args(["-c", r#"printf %s "$1" > "$0" && chmod +x "$0""#]).arg(&liar).arg(script);
@@ -126,7 +127,7 @@ fn the_driver_rejects_nodes_that_lie() {
 #[test]
 fn a_partition_loses_nothing() {
     for workload in ["broadcast", "pn-counter", "lin-kv"] {
-        drive(Path::new(PROGRAM), workload, 3, true)
+        drive(Path::new(PROGRAM.as_str()), workload, 3, true)
             .unwrap_or_else(|error| panic!("{workload}: {error}"));
     }
 }
@@ -140,7 +141,7 @@ fn the_command_on_the_page_starts_a_node() {
     let page = include_str!("../../../src/for-real/maelstrom.md");
     let (_, command) = page.split_once(" --bin code/target/release/maelstrom ").unwrap();
     let arguments = command.split_whitespace().take_while(|word| !word.starts_with(['-', '\\']));
-    let mut node = Command::new(PROGRAM);
+    let mut node = Command::new(PROGRAM.as_str());
     node.args(arguments);
     node.current_dir(std::env::temp_dir()).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut node = node.spawn().unwrap();
@@ -154,7 +155,7 @@ fn the_command_on_the_page_starts_a_node() {
 
 #[test]
 fn a_second_init_is_acknowledged_and_changes_nothing() {
-    let mut driver = Driver::start(Path::new(PROGRAM), "g-set", 1).unwrap();
+    let mut driver = Driver::start(Path::new(PROGRAM.as_str()), "g-set", 1).unwrap();
     driver.ask(0, json!({ "type": "add", "element": 7 })).unwrap();
     let init = json!({ "type": "init", "node_id": "n1", "node_ids": ["n1"] });
     assert_eq!(driver.ask(0, init).unwrap()["type"], "init_ok");

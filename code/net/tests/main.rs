@@ -60,7 +60,7 @@ fn cluster(algorithm: &str, nodes: u32, folder: &Path, options: &[&str]) -> Clus
     let options = options.iter().map(ToString::to_string).collect();
     let plan =
         Plan { algorithm: algorithm.to_string(), nodes, folder: folder.to_path_buf(), options };
-    Cluster::start(env!("CARGO_BIN_EXE_cluster").into(), plan).unwrap()
+    Cluster::start(shell::program!("cluster").into(), plan).unwrap()
 }
 
 /// Returns the options of a node that is the only one in its cluster.
@@ -125,8 +125,8 @@ fn thorough() -> bool {
 #[test]
 fn help_is_what_the_programs_say() {
     for (program, text) in [
-        (env!("CARGO_BIN_EXE_cluster"), include_str!("../../tools/front/help/cluster.txt")),
-        (env!("CARGO_BIN_EXE_maelstrom"), include_str!("../../tools/front/help/maelstrom.txt")),
+        (shell::program!("cluster"), include_str!("../../tools/front/help/cluster.txt")),
+        (shell::program!("maelstrom"), include_str!("../../tools/front/help/maelstrom.txt")),
     ] {
         let output = std::process::Command::new(program).arg("--help").output().unwrap();
         let said = String::from_utf8(output.stdout).unwrap().replace("\r\n", "\n");
@@ -136,7 +136,7 @@ fn help_is_what_the_programs_say() {
 
 #[test]
 fn closed_output_ends_the_programs_quietly() {
-    for program in [env!("CARGO_BIN_EXE_cluster"), env!("CARGO_BIN_EXE_maelstrom")] {
+    for program in [shell::program!("cluster"), shell::program!("maelstrom")] {
         let (_, closed) = std::io::pipe().unwrap();
         let mut program = std::process::Command::new(program);
         let output = program.arg("--help").stdout(closed).output().unwrap();

@@ -117,7 +117,7 @@ fn a_copy_of_a_cluster_s_folder_is_a_cluster_of_its_own_even_without_its_name() 
     copy(&folder.join("addresses"), &second.join("addresses"));
     drop(cluster("raft", 3, &second, &[]));
     fs::remove_file(second.join("cluster")).unwrap();
-    let mut other = std::process::Command::new(env!("CARGO_BIN_EXE_cluster"));
+    let mut other = std::process::Command::new(shell::program!("cluster"));
     let refusal = other.args(["raft-once", "--dir"]).arg(&*second).output().unwrap();
     assert!(String::from_utf8_lossy(&refusal.stderr).contains("belongs to a cluster of raft of 3"));
     let mut copied = cluster("raft", 3, &second, &[]);

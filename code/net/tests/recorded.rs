@@ -91,7 +91,7 @@ fn a_map_crdt_in_datagrams() {
 #[test]
 fn a_recording_is_drawn_after_its_algorithm_has_changed() {
     let folder = Folder::new("changed");
-    copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1/raft"), &folder);
+    copy(&shell::package_folder().join("tests/format-1/raft"), &folder);
     let changed = operations("raft", "", |nodes| map_on(Raft::new(nodes).with(Options::default())));
     let picture = folder.join("run.svg");
     let (to, from) = (picture.to_str().unwrap(), folder.to_str().unwrap());
@@ -130,7 +130,7 @@ fn a_run_for_real_is_drawn_beside_a_simulated_one() {
             run(&calm),
         );
     }
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/raft-for-real.json");
+    let file = shell::package_folder().join("golden/raft-for-real.json");
     both(&std::fs::read_to_string(file).unwrap(), &raft(3));
 }
 

@@ -16,7 +16,7 @@ struct Session {
 
 impl Session {
     fn start(arguments: &[&str], folder: &Path) -> Self {
-        let mut process = Command::new(env!("CARGO_BIN_EXE_cluster"))
+        let mut process = Command::new(shell::program!("cluster"))
             .args(arguments)
             .arg("--dir")
             .arg(folder)
@@ -87,7 +87,7 @@ fn a_map_goes_on_while_a_minority_is_killed_or_cut_off() {
     session.line();
     session.line();
     assert_eq!(session.say(&["get x"]), "> get x\n2\n");
-    let twice = Command::new(env!("CARGO_BIN_EXE_cluster"))
+    let twice = Command::new(shell::program!("cluster"))
         .args(["raft", "--dir", folder.to_str().unwrap()])
         .output()
         .unwrap();
@@ -117,7 +117,7 @@ fn transactions_and_copies_are_asked_in_the_same_way() {
 fn folders_and_recordings_of_the_first_release_open() {
     for name in ["raft", "two-phase-commit", "store"] {
         let folder = Folder::new(name);
-        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1").join(name), &folder);
+        copy(&shell::package_folder().join("tests/format-1").join(name), &folder);
         let algorithm = algorithms().into_iter().find(|it| it.name == name).unwrap();
         let replay = (algorithm.replay)(&folder).unwrap();
         assert!(
@@ -140,9 +140,9 @@ fn folders_and_recordings_of_the_first_release_open() {
 fn the_first_watermarks_are_read() {
     let output_after = |change: fn(&Path)| {
         let folder = Folder::new("watermarks");
-        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1/watermarks"), &folder);
+        copy(&shell::package_folder().join("tests/format-1/watermarks"), &folder);
         change(&folder);
-        let mut cluster = Command::new(env!("CARGO_BIN_EXE_cluster"));
+        let mut cluster = Command::new(shell::program!("cluster"));
         let output = cluster.args(["store", "--dir"]).arg(&*folder).stdin(Stdio::null()).output();
         String::from_utf8(output.unwrap().stderr).unwrap()
     };
@@ -164,7 +164,7 @@ fn commands_are_read_as_powershell_saves_them() {
     let utf16: Vec<u8> = script.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for input in [script.as_bytes(), &utf16] {
         let (folder, mut cluster) =
-            (Folder::new("saved"), Command::new(env!("CARGO_BIN_EXE_cluster")));
+            (Folder::new("saved"), Command::new(shell::program!("cluster")));
         let said = output_for(cluster.args(["raft", "--nodes", "1", "--dir"]).arg(&*folder), input);
         assert!(said.lines().any(|line| line == "41"), "{said}");
     }
@@ -195,13 +195,13 @@ fn a_result_that_does_not_fit_on_the_disk_leaves_its_operation_open() {
     let _cluster = super::cluster("raft", 1, &folder, &[]);
     let mut client = Command::new("sh");
     client.args(["-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" raft --client --dir \"$1\""]);
-    client.arg(env!("CARGO_BIN_EXE_cluster")).arg(&*folder);
+    client.arg(shell::program!("cluster")).arg(&*folder);
     // The limit is 512 or 1024 bytes, depending on the shell.
     let script = format!("put x {}\nput y {}\n", "a".repeat(300), "b".repeat(200));
     let said = output_for(&mut client, script.as_bytes());
     assert!(said.contains("history.json: the disk is full; the operation may have"), "{said}");
     let script = b"get x\nget y\n";
-    let mut reader = Command::new(env!("CARGO_BIN_EXE_cluster"));
+    let mut reader = Command::new(shell::program!("cluster"));
     output_for(reader.args(["raft", "--client", "--dir"]).arg(&*folder), script);
     assert_eq!(judged(&folder).linearizable, Some(true));
 }
@@ -213,7 +213,7 @@ fn nine_nodes_run_with_256_open_files_and_twenty_ask_for_more() {
     let limited = |arguments: &str, input: &str| {
         let (folder, mut cluster) = (Folder::new("files"), Command::new("sh"));
         let script = format!("ulimit -n 256; exec \"$0\" {arguments} --dir \"$1\" 2>&1");
-        cluster.args(["-c", &script, env!("CARGO_BIN_EXE_cluster")]).arg(&*folder);
+        cluster.args(["-c", &script, &shell::program!("cluster")]).arg(&*folder);
         output_for(&mut cluster, input.as_bytes())
     };
     let puts = ('A'..='I').map(|node| format!("at {node} put x 1\n")).collect::<Vec<_>>().concat();
@@ -231,9 +231,9 @@ fn nine_nodes_run_with_256_open_files_and_twenty_ask_for_more() {
 fn the_check_of_the_answers_fails_if_the_nodes_are_killed() {
     let check = |filter: &str| {
         let (folder, mut bash) = (Folder::new("answers"), Command::new("bash"));
-        bash.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/answers.sh"));
+        bash.arg(shell::package_folder().join("tests/answers.sh"));
         bash.args(["sh", "-c", &format!("{filter} | \"$0\" raft --dir \"$1\"")]);
-        let output = bash.arg(env!("CARGO_BIN_EXE_cluster")).arg(&*folder).output().unwrap();
+        let output = bash.arg(shell::program!("cluster")).arg(&*folder).output().unwrap();
         (output.status.success(), String::from_utf8(output.stdout).unwrap())
     };
     assert_eq!(check("cat"), (true, String::new()));

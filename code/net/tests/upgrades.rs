@@ -8,7 +8,6 @@ use net::disk::{Disk, DiskOptions};
 use net::wire::{GREETING, Hello, encode, put_frame};
 use std::io::{Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
-use std::path::Path;
 
 /// Takes a connection as a node of version 1 does, and returns whether it would log a refusal.
 fn refuses_as_version_1(listener: &TcpListener) -> bool {
@@ -43,7 +42,7 @@ fn nodes_of_two_versions_say_so_once_and_work_together_after_the_upgrade() {
 /// Returns three nodes with the stores that release `467dd27a` has written. They have x = 41.
 fn with_named_stores() -> Machines {
     let machines = Machines::new("raft-once");
-    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1/named");
+    let released = shell::package_folder().join("tests/format-1/named");
     NodeId::all(3).for_each(|node| copy(&released.join(node.to_string()), &machines.data(node)));
     machines
 }

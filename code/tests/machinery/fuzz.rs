@@ -9,7 +9,7 @@ use tests::effort;
 use tests::fuzz::inputs;
 
 fn corpus(target: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../fuzz/corpus").join(target)
+    shell::package_folder().join("../fuzz/corpus").join(target)
 }
 
 /// Checks every input of the corpus, and `mutations` mutations of each.

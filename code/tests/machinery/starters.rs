@@ -18,7 +18,7 @@ const HOW: &str = "\
 
 #[test]
 fn a_starter_is_the_file_of_its_project_under_its_requirements() {
-    let code = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let code = shell::package_folder().join("../..");
     for name in PROJECTS {
         let template = Template::named(name).unwrap();
         let about =

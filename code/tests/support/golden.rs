@@ -23,7 +23,7 @@ const ADVICE: &str =
 
 /// Returns the path of a file in `code/tests/golden`.
 pub fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("golden").join(name)
+    shell::code_folder().join("tests/golden").join(name)
 }
 
 /// Compares `actual` with a file in `code/tests/golden`, or writes the file if `BLESS` is set.

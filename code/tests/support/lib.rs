@@ -1,4 +1,4 @@
-//! What the tests of all packages share. It depends on no other package of the workspace.
+//! What the tests of all packages share. It depends on no package of the library.
 
 pub mod effort;
 pub mod golden;

@@ -21,7 +21,7 @@ struct Row {
 }
 
 fn read(path: &str) -> String {
-    let text = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")));
+    let text = std::fs::read_to_string(format!("{}/{path}", shell::package_folder().display()));
     text.expect(path).replace("\r\n", "\n")
 }
 

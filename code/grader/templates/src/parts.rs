@@ -3,22 +3,19 @@
 use crate::{TEMPLATES, python_names};
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
-
-const CODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 type Names = BTreeSet<String>;
 
 fn read(path: &str) -> String {
-    fs::read_to_string(Path::new(CODE).join(path)).unwrap_or_default()
+    fs::read_to_string(shell::code_folder().join(path)).unwrap_or_default()
 }
 
 /// Returns each `NAME` for which the file at this path exists.
 fn files(path: &str) -> Names {
-    let folder = Path::new(CODE).join(path.split_once("NAME").unwrap().0);
+    let folder = shell::code_folder().join(path.split_once("NAME").unwrap().0);
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let names = entries.map(|it| it.file_stem().unwrap().display().to_string());
-    names.filter(|name| Path::new(CODE).join(path.replace("NAME", name)).is_file()).collect()
+    names.filter(|name| shell::code_folder().join(path.replace("NAME", name)).is_file()).collect()
 }
 
 /// Returns each `NAME` for which the file contains this text, apart from white space.

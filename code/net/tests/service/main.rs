@@ -72,7 +72,7 @@ fn the_session_of_the_page() {
     let pairs = commands.iter().zip(answers(folder.path(), &commands));
     let session: Vec<_> =
         pairs.map(|(command, answer)| format!("> {command}\n{answer}\n")).collect();
-    let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/session-box-office.txt");
+    let golden = shell::package_folder().join("golden/session-box-office.txt");
     support::golden::check_file(&golden, &session.concat());
 
     // A new process continues with the same data.

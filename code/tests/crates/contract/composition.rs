@@ -45,7 +45,7 @@ fn services_in(path: &Path) -> Vec<String> {
 
 #[test]
 fn every_service_of_the_library_can_carry_a_layer() {
-    let library = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src");
+    let library = shell::package_folder().join("../../src");
     let declared =
         ["algorithms", "contract", "harness"].map(|it| services_in(&library.join(it))).concat();
     assert_eq!(

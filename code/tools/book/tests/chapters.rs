@@ -48,7 +48,7 @@ const FILES: [(&str, &str); 18] = [
 ];
 
 pub(crate) fn notebook(name: &str) -> PathBuf {
-    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let root = shell::scratch_folder().join(name);
     let _ = fs::remove_dir_all(&root);
     let command = format!("'{}' preprocess", tool::TOOL.display());
     let book = format!(

@@ -232,7 +232,7 @@ fn the_downloads_are_made_when_they_are_first_asked_for_after_a_build() {
 
 #[test]
 fn a_snippet_may_use_distsys_and_rand() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let root = shell::package_folder().join("../../..");
     let project = project::Project::at(&root);
     let compile = move || match std::env::var("DISTSYS_CRATES") {
         Ok(arguments) => Ok(arguments.lines().map(str::to_owned).collect()),

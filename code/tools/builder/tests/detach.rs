@@ -83,7 +83,7 @@ impl Machine {
     }
 
     fn detach(&self, arguments: &str) -> Result<String, String> {
-        self.run(env!("CARGO_BIN_EXE_builder"), "", &format!("detach {arguments}"))
+        self.run(&shell::program!("builder"), "", &format!("detach {arguments}"))
     }
 
     fn is_pinned_to(&self, commit: &str) -> bool {

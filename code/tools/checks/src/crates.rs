@@ -163,15 +163,27 @@ impl Compiled {
         Value::Object(programs.filter_map(entry).collect()).to_string()
     }
 
+    /// Returns the variables by which Cargo tells a test where the programs of its package are.
+    fn places_of_programs(&self) -> impl Iterator<Item = (String, String)> {
+        let is_program = |built: &&Value| {
+            built["profile"]["test"] == false && built["target"]["kind"][0] == "bin"
+        };
+        self.artifacts.iter().filter(is_program).filter_map(|built| {
+            let name = built["target"]["name"].as_str()?;
+            Some((format!("CARGO_BIN_EXE_{name}"), built["executable"].as_str()?.into()))
+        })
+    }
+
     /// Returns the variables that tell the tests which scenarios are edited, where the programs of the exercises are, and
     /// the compiler's arguments for `distsys`, so that no test compiles these once more.
-    fn variables(&self) -> BTreeMap<&'static str, String> {
+    fn variables(&self) -> BTreeMap<String, String> {
         let mut variables = BTreeMap::from([
-            ("DISTSYS_PROGRAMS", self.started_by_tests()),
-            ("DISTSYS_CRATES", self.externs.arguments().join("\n")),
+            ("DISTSYS_PROGRAMS".into(), self.started_by_tests()),
+            ("DISTSYS_CRATES".into(), self.externs.arguments().join("\n")),
         ]);
         // An empty variable may count as unset on Windows.
-        variables.extend(self.edits.iter().map(|it| (EDITED, it.scenarios.join(" ") + " ")));
+        variables.extend(self.edits.iter().map(|it| (EDITED.into(), it.scenarios.join(" ") + " ")));
+        variables.extend(self.places_of_programs());
         variables
     }
 
@@ -226,7 +238,7 @@ impl Program {
     fn test(
         &self,
         mode: Mode,
-        variables: &BTreeMap<&str, String>,
+        variables: &BTreeMap<String, String>,
         passes: &Passes,
     ) -> io::Result<Report> {
         let key = if self.reads_only_code {
@@ -251,7 +263,7 @@ impl Program {
         &self,
         mode: Mode,
         arguments: &[&str],
-        variables: &BTreeMap<&str, String>,
+        variables: &BTreeMap<String, String>,
     ) -> io::Result<Output> {
         let mut command = Command::new(&self.file);
         command.current_dir(&self.package).env("CARGO_MANIFEST_DIR", &self.package);

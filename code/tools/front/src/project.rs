@@ -22,18 +22,17 @@ pub struct Project {
 impl Project {
     /// Finds the notebook to which this tool belongs, from any working directory.
     pub fn find() -> Result<Self, String> {
-        // `cargo run` sets the current folder of the package. The folder at compile time is only a
-        // fallback.
-        let package = env::var_os("CARGO_MANIFEST_DIR")
-            .map(PathBuf::from)
-            .filter(|dir| dir.join("../front/src/course.rs").is_file())
-            .unwrap_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")));
-        match package.ancestors().nth(3) {
+        // Cargo names the folder of the package that it runs. Without Cargo, the notebook is around the program or the user.
+        let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+        let places = [package, env::current_exe().ok(), env::current_dir().ok()];
+        let mut folders = places.iter().flatten().flat_map(|place| place.ancestors());
+        let root = folders.find(|folder| folder.join("code/tools/front/src/course.rs").is_file());
+        match root {
             Some(root) if root.join("book.toml").is_file() => Ok(Self::at(root)),
-            _ => Err(format!(
-                "no book.toml three folders above {}: start the tool as `cargo book` inside the notebook",
-                package.display()
-            )),
+            _ => {
+                Err("there is no book.toml: start the tool as `cargo book` inside the notebook"
+                    .into())
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use std::process::{Command, Output, Stdio};
 
 fn book(arguments: &[&str]) -> Output {
-    let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+    let mut front = Command::new(shell::program!("cargo-book"));
     front.args(arguments).output().expect("it starts")
 }
 
@@ -50,7 +50,7 @@ fn a_mistyped_name_is_reported_before_anything_is_compiled() {
         (&["cluster", "two-phase-comit"], "two-phase-commit", 1),
         (&["maelstrom", "linkv", "--try"], "lin-kv", 1),
     ] {
-        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        let mut front = Command::new(shell::program!("cargo-book"));
         let output =
             front.args(arguments).env("CARGO", "no-such-cargo").output().expect("it starts");
         let said = String::from_utf8_lossy(&output.stderr);
@@ -62,7 +62,7 @@ fn a_mistyped_name_is_reported_before_anything_is_compiled() {
 #[test]
 fn a_mistyped_option_of_a_tool_is_reported_before_the_tool_is_compiled() {
     let said = |option| {
-        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        let mut front = Command::new(shell::program!("cargo-book"));
         let output = front.args(["serve", option]).env("CARGO", "no-such-cargo").output();
         String::from_utf8_lossy(&output.expect("it starts").stderr).into_owned()
     };
@@ -105,7 +105,7 @@ fn a_new_project_has_all_it_needs_and_overwrites_nothing() {
     assert!(!again.status.success() && said.contains("nothing is overwritten"), "{said}");
     std::fs::remove_dir_all(&folder).expect("it can be removed");
 
-    let inside = book(&["new", "raft", concat!(env!("CARGO_MANIFEST_DIR"), "/mine")]);
+    let inside = book(&["new", "raft", &shell::package_folder().join("mine").to_string_lossy()]);
     assert!(String::from_utf8_lossy(&inside.stderr).contains("is inside the notebook"));
 }
 
@@ -119,10 +119,7 @@ fn a_project_finds_a_notebook_that_has_moved() {
     assert!(book(&["new", "fifo-link", path]).status.success());
     let file = folder.join("Cargo.toml");
     let manifest = std::fs::read_to_string(&file).expect("it is written");
-    let code = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
-        .ancestors()
-        .nth(2)
-        .expect("it is code/tools/front");
+    let code = &shell::code_folder();
     // As TOML writes it: a backslash is doubled.
     let old = manifest.replace(format!("{code:?}").trim_matches('"'), "/gone/code");
     assert!(old.contains("\"/gone/code/grader\""), "{old}");
@@ -157,7 +154,7 @@ fn a_project_can_get_the_crates_from_a_repository() {
 
 #[test]
 fn a_reader_that_stops_early_ends_the_program_quietly() {
-    let mut tool = Command::new(env!("CARGO_BIN_EXE_cargo-book"))
+    let mut tool = Command::new(shell::program!("cargo-book"))
         .args(["exercise", "4", "--json"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -173,7 +170,7 @@ fn a_reader_that_stops_early_ends_the_program_quietly() {
 fn closed_output_ends_a_command_quietly() {
     for arguments in [&["help"][..], &["exercise"], &["new"]] {
         let (_, closed) = std::io::pipe().expect("there is a pipe");
-        let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+        let mut front = Command::new(shell::program!("cargo-book"));
         front.args(arguments).env("CARGO_TERM_QUIET", "true").stdout(closed);
         let output = front.output().expect("it starts");
         assert!(matches!(output.status.code(), Some(0 | 141)), "{}", output.status);

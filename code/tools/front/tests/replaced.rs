@@ -6,9 +6,9 @@ use std::process::Command;
 /// On Windows the program stays until its command ends, and its file is locked meanwhile.
 #[test]
 fn the_alias_starts_a_program_that_the_tests_do_not_rebuild() {
-    let of_the_tests =
-        Path::new(env!("CARGO_BIN_EXE_cargo-book")).parent().and_then(Path::file_name);
-    for folder in Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().skip(2).take(2) {
+    let program = shell::program!("cargo-book");
+    let of_the_tests = Path::new(&program).parent().and_then(Path::file_name);
+    for folder in shell::package_folder().ancestors().skip(2).take(2) {
         let mut cargo = Command::new(env!("CARGO"));
         cargo.args(["--color=never", "book", "help"]).env("CARGO_TERM_QUIET", "false");
         let output = cargo.current_dir(folder).output().unwrap();
@@ -34,7 +34,7 @@ fn the_tool_can_start_itself_again_after_cargo_has_removed_it() {
         fs::write(folder.join(name), format!("#!/bin/sh\n{script}\n")).unwrap();
         fs::set_permissions(folder.join(name), fs::Permissions::from_mode(0o755)).unwrap();
     }
-    let mut front = Command::new(env!("CARGO_BIN_EXE_cargo-book"));
+    let mut front = Command::new(shell::program!("cargo-book"));
     front.env("CARGO", folder.join("cargo")).env("TOOL", folder.join("book"));
     let output = front.env("CARGO_TARGET_DIR", &folder).arg("serve").output().unwrap();
     fs::remove_dir_all(folder).unwrap();

@@ -5,4 +5,4 @@ use std::sync::LazyLock;
 
 /// A copy of the tool, because the tests of `cargo book` rebuild it while these tests run.
 pub(crate) static TOOL: LazyLock<PathBuf> =
-    LazyLock::new(|| shell::private(env!("CARGO_BIN_EXE_book").as_ref()).expect("it is built"));
+    LazyLock::new(|| shell::private(shell::program!("book").as_ref()).expect("it is built"));

@@ -59,7 +59,7 @@ const FILES: &[(&str, &str, u8, &[&str])] = &[
 fn each_file_gets_its_verdict() {
     let mut wrong = String::new();
     for (file, options, status, parts) in FILES {
-        let path = format!("{}/tests/histories/{file}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/tests/histories/{file}", shell::package_folder().display());
         let (words, actual) = checked(options, &std::fs::read(path).unwrap());
         let fits = |part: &&str| {
             part.strip_prefix('!').map_or(words.contains(part), |it| !words.contains(it))

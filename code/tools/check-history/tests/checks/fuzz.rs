@@ -5,7 +5,7 @@ mod command;
 
 #[test]
 fn every_input_is_judged_or_refused() {
-    let corpus = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fuzz/corpus/check");
+    let corpus = shell::code_folder().join("tests/fuzz/corpus/check").display().to_string();
     for file in std::fs::read_dir(corpus).unwrap() {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
         command::check(text.as_bytes());

@@ -261,7 +261,7 @@ fn a_file_that_is_too_large_is_refused_whatever_the_memory() {
         let script = format!(r#"ulimit -v 200000; exec "$0" --model register {input}"#);
         let mut shell = std::process::Command::new("sh");
         let output = shell
-            .args(["-c", &script, env!("CARGO_BIN_EXE_check-history")])
+            .args(["-c", &script, &shell::program!("check-history")])
             .arg(file.path())
             .output()
             .unwrap();

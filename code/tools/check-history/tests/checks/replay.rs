@@ -3,7 +3,6 @@
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::io::Write;
-use std::path::Path;
 
 /// Inserts `ab`, and deletes the `a`.
 const RECORDING: &str = r#"{"startContent": "", "endContent": "b", "txns": [
@@ -13,7 +12,7 @@ const RECORDING: &str = r#"{"startContent": "", "endContent": "b", "txns": [
 /// Returns the output of the command for a file with these bytes, its error messages, and its exit
 /// status.
 fn replay(name: &str, bytes: &[u8]) -> (String, String, u8) {
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let file = shell::scratch_folder().join(name);
     std::fs::write(&file, bytes).unwrap();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let arguments = ["replay".into(), file.into_os_string()];

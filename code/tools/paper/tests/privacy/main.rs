@@ -23,7 +23,7 @@ const REAL: [&str; 3] =
 
 /// The one copy of the tool. Other tests rebuild it meanwhile, and a second copy would remove the first.
 static TOOL: LazyLock<PathBuf> =
-    LazyLock::new(|| shell::private(env!("CARGO_BIN_EXE_paper").as_ref()).unwrap());
+    LazyLock::new(|| shell::private(shell::program!("paper").as_ref()).unwrap());
 
 /// The texts of the files below a folder, by their paths. A folder has an empty text.
 type Texts = BTreeMap<String, String>;

@@ -21,7 +21,7 @@ fn files_below(root: &Path, folder: &str) -> BTreeMap<String, String> {
 }
 
 fn desk() -> Desk {
-    let stored = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/format-1");
+    let stored = shell::package_folder().join("tests/format-1");
     let desk = Desk::with("class", &[]);
     for (name, text) in ["class", "out"].iter().flat_map(|it| files_below(&stored, it)) {
         desk.write(&name, text.as_bytes());
