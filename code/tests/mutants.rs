@@ -144,11 +144,15 @@ pub fn smallest_runs(topic: &Topic) -> Vec<Run> {
     if topic.mutants.is_empty() {
         return Vec::new();
     }
-    let golden = std::fs::read_to_string(golden_of(topic)).expect("the golden file is there");
-    let run = |line: &str| serde_json::from_str(line).expect("a run");
-    let runs: Vec<_> = golden.lines().filter(|line| line.starts_with("  {")).map(run).collect();
-    assert_eq!(runs.len(), topic.mutants.len(), "a run for each mutant");
-    runs
+    let rows = known_rows(topic);
+    let run = |Mutant { name, module, .. }: &Mutant| {
+        let folder = module.split('/').next().unwrap_or_default();
+        let line = rows.get(*name).and_then(|row| row.lines().last());
+        let line = line
+            .unwrap_or_else(|| panic!("{name} has no stored run: run `cargo book bless {folder}`"));
+        serde_json::from_str(line).expect("a run")
+    };
+    topic.mutants.iter().map(run).collect()
 }
 
 /// Asserts that the original keeps the property in the smallest run of each mutant of the topic.

@@ -9,6 +9,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::fs;
+use std::panic::Location;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -18,8 +19,17 @@ use walkdir::WalkDir;
 
 use crate::effort::edited;
 
-const ADVICE: &str =
-    "If the new output is right, run `cargo book bless` and review the difference.";
+/// Says how to renew the golden files of the test that is running.
+#[track_caller]
+fn advice() -> String {
+    let folder = Path::new(Location::caller().file()).iter().nth(1).unwrap_or_default();
+    let is_topic = shell::code_folder().join("src/algorithms").join(folder).is_dir();
+    let topic = if is_topic { format!(" {}", folder.display()) } else { String::new() };
+    format!(
+        "If the new output is right, run `cargo book bless{topic}` and review the difference. \
+         If that changes nothing, run this test with BLESS=1."
+    )
+}
 
 /// Returns the path of a file in `code/tests/golden`.
 pub fn path(name: &str) -> PathBuf {
@@ -41,7 +51,7 @@ pub fn check_file(path: &Path, actual: &str) {
     match difference(path, actual) {
         None => {}
         Some(_) if std::env::var_os("BLESS").is_some() => write(path, actual),
-        Some(difference) => panic!("{} {difference}\n{ADVICE}", path.display()),
+        Some(difference) => panic!("{} {difference}\n{}", path.display(), advice()),
     }
 }
 
@@ -55,7 +65,7 @@ pub fn check_lines(name: &str, lines: &str) {
     let text = fs::read_to_string(path(name)).unwrap_or_default();
     let known: BTreeSet<_> = text.lines().collect();
     let missing: Vec<_> = lines.lines().filter(|line| !known.contains(line)).collect();
-    assert!(missing.is_empty(), "{name} lacks these lines:\n{}\n{ADVICE}", missing.join("\n"));
+    assert!(missing.is_empty(), "{name} lacks these lines:\n{}\n{}", missing.join("\n"), advice());
 }
 
 /// Asserts a figure that only describes the course's own code, such as a number of states or an exact time.

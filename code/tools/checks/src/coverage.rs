@@ -22,9 +22,9 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
         let shown = algorithm.code.iter().map(file).collect::<Vec<_>>();
         let tests = format!("code/tests/{}", algorithm.tests());
         let mut missing =
-            not_included(algorithm.page().as_slice(), algorithm.id, &shown, pages, project);
+            not_included(algorithm.page().as_slice(), algorithm.name, &shown, pages, project);
         if !project.root().join(&tests).is_file() {
-            let what = format!("holds the tests of {}, but is missing", algorithm.id);
+            let what = format!("holds the tests of {}, but is missing", algorithm.name);
             missing.push(Problem::new(&tests, what));
         }
         problems.extend(missing);

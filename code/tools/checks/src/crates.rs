@@ -66,6 +66,8 @@ pub enum Tests {
     Topic(String),
     /// Those of a topic that depend on no recording and no mutant's code.
     Behaviour(String),
+    /// These test targets, each with the names of its tests to run. Without a name, all its tests are run.
+    Named(BTreeMap<String, Vec<String>>),
 }
 
 impl Tests {
@@ -116,6 +118,9 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
         Tests::Behaviour(topic) => {
             names::topics(project).check(topic).map_err(Error::msg)?;
             cargo.arg("--test=guarantees")
+        }
+        Tests::Named(targets) => {
+            cargo.args(targets.keys().map(|name| format!("--test={name}"))).arg("--test=programs")
         }
     };
     let edits = match &tests {
@@ -295,6 +300,9 @@ fn programs(artifacts: &[Value], tests: &Tests, edits: Option<&Edits>) -> Vec<Pr
             artifact["executable"].as_str().filter(|_| artifact["profile"]["test"] == true)?;
         let filter = match tests {
             Tests::Rest | Tests::Part(_) if OF_READERS.contains(&name) => return None,
+            Tests::Named(targets) => {
+                Some(targets.get(name)?.join(" ")).filter(|names| !names.is_empty())
+            }
             Tests::Topic(topic) if name == "guarantees" => Some(format!("{topic}::")),
             Tests::Topic(topic) if name != topic => return None,
             _ if edits.is_some_and(|it| it.topics.contains(name)) => Some("--skip recorded".into()),

@@ -43,11 +43,11 @@ pub fn date_own_cards(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Checks that [`date_cards`] has noted every change of a card.
-pub(crate) fn check_card_times(project: &Project) -> Result<CheckResult> {
+/// Returns a problem for each record in which [`date_cards`] has not noted the change of a card.
+pub(crate) fn undated_cards(project: &Project) -> Result<Vec<Problem>> {
     let what = "the time of a new or changed card is not recorded: run `cargo book bless --tables`";
     let records = paper(project, &[UNDATED_CARDS])?;
-    Ok(CheckResult::Checked(records.lines().map(|file| Problem::new(file, what)).collect()))
+    Ok(records.lines().map(|file| Problem::new(file, what)).collect())
 }
 
 /// Compiles and runs `paper`, and returns its output.

@@ -24,6 +24,7 @@ mod registry;
 mod rendered;
 mod report;
 mod rust_on_pages;
+pub mod stale;
 pub mod stamps;
 mod summary;
 pub mod tables;
@@ -47,6 +48,7 @@ use pages::steps::diagrams;
 pub use parts::Part;
 use snippets::Snippet;
 use snippets::passes::Passes;
+use stale::Kind;
 
 /// Says in one line what a plain `cargo book test` leaves out.
 fn print_left_out(project: &Project) {
@@ -170,7 +172,7 @@ pub fn run_published(project: &Project) -> Result<()> {
 /// Types the commands that README and the pages print, and checks the recorded runs and the course's tables.
 pub fn run_commands(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
-    generated::check_recordings_and_tables(project, &mut summary);
+    generated::check(project, &[Kind::Runs, Kind::Stamp, Kind::Tables], &mut summary)?;
     summary.add("commands", || commands::check(project));
     summary.end()
 }

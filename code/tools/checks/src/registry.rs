@@ -5,7 +5,6 @@ use front::course::{ALGORITHMS, Course, EXERCISES_OF_THE_COURSE, is_lesson, is_o
 use front::project::Project;
 use notes::problem::Problem;
 use pages::index::outline;
-use pages::index::zoo::Zoo;
 use pages::output::cards;
 
 use crate::CheckResult;
@@ -23,10 +22,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult> {
     problems.extend(without_video(&course));
     let doubts = [outline::duplicates(&course), cards::unreadable(project)?].concat();
     problems.extend(doubts.into_iter().filter(|problem| is_of_the_course(&problem.file)));
-    let misfits = Zoo::read(project)?.misfits.into_iter();
-    problems.extend(misfits.map(|misfit| {
-        Problem::new("code/zoo", format!("the patch of {misfit} no longer applies"))
-    }));
+    problems.extend(crate::stale::patches::misfits(project)?);
     Ok(CheckResult::Checked(problems))
 }
 

@@ -26,13 +26,12 @@ pub use zoo::ZOO;
 
 /// Algorithm of the course.
 pub struct CourseAlgorithm {
-    /// Such as "A04".
-    pub id: &'static str,
     pub name: &'static str,
     /// Section that introduces it.
     pub section: &'static str,
     /// Files below `code/src/algorithms/`.
     pub code: &'static [&'static str],
+    is_on_second_page: bool,
 }
 
 /// Run that the lectures draw.
@@ -53,8 +52,7 @@ impl CourseAlgorithm {
 
     /// Returns its page below `src/`.
     pub fn page(&self) -> Option<&'static str> {
-        let is_on_second = algorithms::ON_THE_SECOND_PAGE.contains(&self.id);
-        lessons_of(self.section).get(usize::from(is_on_second)).copied()
+        lessons_of(self.section).get(usize::from(self.is_on_second_page)).copied()
     }
 }
 
@@ -76,16 +74,14 @@ mod tests {
     #[test]
     fn all_algorithms_and_runs_are_listed() {
         let drawings = RUNS.iter().map(|run| run.ids.len()).sum::<usize>();
-        assert_eq!((ALGORITHMS.len(), RUNS.len(), drawings), (37, 46, 49));
-        for (i, algorithm) in ALGORITHMS.iter().enumerate() {
-            assert_eq!(algorithm.id, format!("A{:02}", i + 1));
-        }
+        assert_eq!((RUNS.len(), drawings), (46, 49));
+        assert!(ALGORITHMS.len() >= 37, "the lectures alone have that many");
     }
 
     #[test]
     fn every_algorithm_and_run_has_its_lesson() {
         for algorithm in ALGORITHMS {
-            assert!(algorithm.page().is_some(), "{}", algorithm.id);
+            assert!(algorithm.page().is_some(), "{}", algorithm.name);
         }
         for run in RUNS {
             assert!(!lessons_of(run.section).is_empty(), "{}", run.title);

@@ -53,7 +53,7 @@ pub(crate) fn mistake_in(command: &str, arguments: &[OsString]) -> Option<(Strin
     let typed = typed.to_str().filter(|it| !it.is_empty() && !it.starts_with('-'))?;
     let ids = || RUNS.iter().flat_map(|run| run.ids).copied();
     let (names, status) = match command {
-        "test" => (topics(&project), 1),
+        "test" | "bless" => (topics(&project), 1),
         "new" | "solution" => (templates(&project), 1),
         "run" if !ids().any(|id| id.eq_ignore_ascii_case(typed)) => (Names::new("run", ids()), 2),
         "exercise" if typed != "list" => (mutants(&project), 2),

@@ -13,6 +13,7 @@ use anyhow::{Context as _, Result};
 use front::project::Project;
 use notes::hash::sha256;
 use serde_json::{Value, json};
+use tokens::without_comments;
 
 /// The file of the recordings, from the root of the notebook.
 pub const FILE: &str = "code/tools/snippets/recorded.json";
@@ -22,7 +23,8 @@ pub const FILE: &str = "code/tools/snippets/recorded.json";
 pub struct Recording {
     /// The page with the snippet, for people who read the file.
     pub page: String,
-    pub(crate) output: String,
+    /// `None` if it fails, or prints something else each time. The entry then only says that it has been tried.
+    pub(crate) output: Option<String>,
 }
 
 /// The recordings by the hashes of their snippets.
@@ -34,8 +36,9 @@ pub fn read(project: &Project) -> Result<Recordings> {
         return Ok(Recordings::new());
     };
     let recording = |(hash, value): (&String, &Value)| {
-        let lines = value["output"].as_array()?.iter().map(Value::as_str);
-        let output = lines.collect::<Option<Vec<_>>>()?.join("\n");
+        let lines: Option<Vec<String>> =
+            serde_json::from_value(value.get("output")?.clone()).ok()?;
+        let output = lines.map(|lines| lines.join("\n"));
         let page = value["page"].as_str()?.to_owned();
         Some((hash.clone(), Recording { page, output }))
     };
@@ -47,18 +50,16 @@ pub fn read(project: &Project) -> Result<Recordings> {
 /// Serialises the recordings with one line for each line of output, so that diffs are readable.
 fn text_of(recordings: &Recordings) -> String {
     let entry = |(hash, Recording { page, output }): (&String, &Recording)| {
-        let lines: Vec<&str> = output.split('\n').collect();
+        let lines: Option<Vec<&str>> = output.as_ref().map(|text| text.split('\n').collect());
         (hash.clone(), json!({ "output": lines, "page": page }))
     };
     let all: serde_json::Map<String, Value> = recordings.iter().map(entry).collect();
     format!("{:#}\n", Value::Object(all))
 }
 
-/// Returns the hash of a snippet and of the part of the crate that it reaches. How far a page indents the snippet does
-/// not count.
+/// Returns the hash of a snippet and of the part of the crate that it reaches. Comments and white space do not count.
 pub fn hash_of(snippet: &str, bundle: &str) -> String {
-    let lines = snippet.trim().lines().map(str::trim).chain([bundle]);
-    sha256(lines.flat_map(|line| [line, "\n"]).collect::<String>(), 16)
+    sha256([&without_comments(snippet), "\n", &without_comments(bundle)].concat(), 16)
 }
 
 #[cfg(test)]
@@ -68,7 +69,8 @@ mod tests {
 
     #[test]
     fn what_is_written_is_read_again() {
-        let recording = |output: &str| Recording { page: "src/a.md".into(), output: output.into() };
+        let recording =
+            |output: &str| Recording { page: "src/a.md".into(), output: Some(output.into()) };
         let recordings =
             Recordings::from([("01".into(), recording("a\n  b\n")), ("02".into(), recording(""))]);
         let fixture = Fixture::new(&[(FILE, &text_of(&recordings))]);
@@ -80,7 +82,7 @@ mod tests {
     #[test]
     fn the_hash_changes_with_the_snippet_and_with_what_it_reaches() {
         let hash = hash_of("a();\n", "mod distsys {}");
-        assert_eq!(hash_of("  a();", "mod distsys {}"), hash);
+        assert_eq!(hash_of("  a(); // Why?", "mod distsys {}"), hash);
         assert_ne!(hash_of("b();", "mod distsys {}"), hash);
         assert_ne!(hash_of("a();", "mod distsys { fn a() {} }"), hash);
     }

@@ -187,7 +187,7 @@ impl<'a> Buttons<'a> {
         }
         let recordings = self.recordings.get_or_init(|| recorded::read(self.project));
         let recordings = recordings.as_ref().map_err(|error| anyhow!("{error:#}"))?;
-        Ok(recordings.get(hash).map(|it| it.output.clone()))
+        Ok(recordings.get(hash).and_then(|it| it.output.clone()))
     }
 
     /// Bundles a program.

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use front::course::{Course, Exercise, Section};
+use front::course::{ALGORITHMS, Course, EXERCISES_OF_THE_COURSE, Exercise, Section};
 use front::project::Project;
 use notes::page::Page;
 use pages::steps::tables::{cell, link};
@@ -16,6 +16,10 @@ const OUTPUT: &str = "code/tests/golden/ex04.txt";
 pub(super) fn block(name: &str, project: &Project, course: &Course) -> Option<String> {
     match name {
         "programs" => Some(programs(project, course)),
+        "count" => Some(format!(
+            "The notebook has {} algorithms in pseudocode and tested Rust, and solves all {EXERCISES_OF_THE_COURSE} exercises.",
+            ALGORITHMS.len()
+        )),
         "output" => Some(excerpt(&super::file::read(project, OUTPUT).unwrap_or_default())),
         _ => None,
     }

@@ -24,12 +24,18 @@ use notes::document::{Document, Fence};
 use super::withheld::Withheld;
 use crate::cache::kept;
 use change::{Patch, Source};
-pub use mutants::Place;
 use mutants::TOPICS;
+pub use mutants::{Mutant, Place};
 
 /// Returns the ways to put a changed file into a scenario.
 pub fn places() -> impl Iterator<Item = &'static Place> {
     TOPICS.iter().flat_map(|topic| topic.places)
+}
+
+/// Returns all mutants, also those that no page shows.
+pub fn all_mutants() -> impl Iterator<Item = &'static Mutant> {
+    let lists = [TOPICS, mutants::HARMLESS, mutants::UNSEEN, mutants::Topic::UNMET];
+    lists.into_iter().flatten().flat_map(|topic| topic.mutants)
 }
 
 /// The lines of one algorithm in a block of code that is only for reading.

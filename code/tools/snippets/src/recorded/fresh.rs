@@ -14,6 +14,7 @@ use serde_json::{Map, Value};
 
 use super::{FILE, Recording, Recordings, read, text_of};
 use crate::externs::Externs;
+use crate::passes::FRESH;
 use crate::run_buttons::{Buttons, Runnable, programs};
 
 /// The beginning of a line with a verdict.
@@ -30,14 +31,48 @@ struct Snippet {
     prints_verdicts: bool,
 }
 
-/// Writes the recordings anew; returns whether that has changed the file.
-pub fn bless(project: &Project, pages: &[Page], externs: &Externs) -> Result<bool> {
-    let recordings = Recordings::from_iter(run(project, &snippets(project, pages), externs)?);
-    if read(project).is_ok_and(|old| old == recordings) {
+/// Returns the snippets that have no recording, and the recordings that have no snippet. Compiles nothing.
+pub fn stale(project: &Project, pages: &[Page]) -> Result<Vec<Problem>> {
+    let mut recorded = read(project)?;
+    let mut problems = Vec::new();
+    for Snippet { page, line, hash, .. } in snippets(project, pages) {
+        if recorded.remove(&hash).is_none_or(|old| old.page != page) {
+            problems.push(Problem::at(
+                &page,
+                line,
+                "the output of this snippet, as it is now, is not recorded",
+            ));
+        }
+    }
+    // A snippet has a new hash when the code that it uses has changed, and that has been reported.
+    recorded.retain(|_, old| problems.iter().all(|problem| problem.file != old.page));
+    let gone =
+        |old: &Recording| Problem::new(FILE, format!("{} has no such snippet any more", old.page));
+    problems.extend(recorded.values().map(gone));
+    Ok(problems)
+}
+
+/// Records the snippets that have no recording, or `all` of them. Asks for the `externs` only if there is one.
+pub fn bless(
+    project: &Project,
+    pages: &[Page],
+    all: bool,
+    externs: &dyn Fn() -> Result<Externs>,
+) -> Result<bool> {
+    let old = if all { read(project).unwrap_or_default() } else { read(project)? };
+    let is_kept = |snippet: &Snippet| !all && old.contains_key(&snippet.hash);
+    let (kept, due): (Vec<_>, Vec<_>) = snippets(project, pages).into_iter().partition(is_kept);
+    let mut recordings = Recordings::new();
+    for Snippet { page, hash, .. } in kept {
+        recordings.insert(hash.clone(), Recording { page, output: old[&hash].output.clone() });
+    }
+    if !due.is_empty() {
+        recordings.extend(run(project, &due, &externs()?)?);
+    }
+    if old == recordings {
         return Ok(false);
     }
-    let file = project.root().join(FILE);
-    fs::write(file, text_of(&recordings)).context(FILE)?;
+    fs::write(project.root().join(FILE), text_of(&recordings)).context(FILE)?;
     Ok(true)
 }
 
@@ -47,28 +82,21 @@ pub fn check(
     pages: &[Page],
     externs: &Externs,
 ) -> Result<(usize, Vec<Problem>)> {
-    let mut recorded = read(project)?;
+    let recorded = read(project)?;
     let snippets = snippets(project, pages);
-    let fresh = run(project, &snippets, externs)?;
-    let (mut passed, mut problems) = (0, Vec::new());
-    for (hash, recording) in fresh {
-        let why = match recorded.remove(&hash) {
-            Some(old) if old.output == recording.output => {
-                passed += 1;
-                continue;
-            }
-            Some(_) => "this snippet prints something else than is recorded",
-            None => "the output of this snippet, as it is now, is not recorded",
-        };
-        let line = snippets.iter().find(|snippet| snippet.hash == hash).map_or(1, |it| it.line);
-        let what = format!("{why}: if you intended this change, run `cargo book bless --outputs`");
-        problems.push(Problem::at(&recording.page, line, what));
-    }
-    // A snippet has a new hash when the code that it uses has changed, and that has been reported.
-    recorded.retain(|_, old| problems.iter().all(|problem| problem.file != old.page));
-    for Recording { page, .. } in recorded.values() {
-        let what = format!("{page} has no such snippet any more: run `cargo book bless --outputs`");
-        problems.push(Problem::new(FILE, what));
+    let mut passed = 0;
+    let mut problems = stale(project, pages)?;
+    problems.iter_mut().for_each(|problem| problem.what += ": run `cargo book bless --outputs`");
+    for (snippet, (hash, fresh)) in snippets.iter().zip(run(project, &snippets, externs)?) {
+        match recorded.get(&hash) {
+            Some(old) if old.output == fresh.output => passed += usize::from(old.output.is_some()),
+            Some(_) => problems.push(Problem::at(
+                &snippet.page,
+                snippet.line,
+                format!("this snippet prints something else than is recorded: if you intended this change, run `cargo book bless --outputs` with {FRESH}=1"),
+            )),
+            None => {}
+        }
     }
     Ok((passed, problems))
 }
@@ -102,7 +130,7 @@ fn ends_well(Runnable { info, is_starter, .. }: &Runnable) -> bool {
     !is_starter && !info.contains("should_panic") && !info.contains("edition")
 }
 
-/// Returns the output of each snippet that prints the same whenever it is run.
+/// Returns a recording of each snippet. It has an output if the snippet prints the same whenever it is run.
 fn run(
     project: &Project,
     snippets: &[Snippet],
@@ -112,14 +140,14 @@ fn run(
     let program = compiled.context("the snippets do not compile as one program")?;
     let rounds = [outputs(&program, snippets.len())?, outputs(&program, snippets.len())?];
     let recording = |(i, snippet): (usize, &Snippet)| {
-        let output = rounds[0][i].clone().filter(|output| rounds[1][i].as_ref() == Some(output))?;
-        let output = if snippet.prints_verdicts { without_runs(&output) } else { output };
         // Two runs may read the same time from a clock.
-        let is_timed = snippet.code.contains("::now()");
-        let page = snippet.page.clone();
-        (!is_timed).then(|| (snippet.hash.clone(), Recording { page, output }))
+        let is_steady = rounds[0][i] == rounds[1][i] && !snippet.code.contains("::now()");
+        let output = rounds[0][i].clone().filter(|_| is_steady);
+        let output =
+            if snippet.prints_verdicts { output.as_deref().map(without_runs) } else { output };
+        (snippet.hash.clone(), Recording { page: snippet.page.clone(), output })
     };
-    Ok(snippets.iter().enumerate().filter_map(recording).collect())
+    Ok(snippets.iter().enumerate().map(recording).collect())
 }
 
 /// Removes the run from each verdict in an output, because runs would be most of the file.
@@ -198,9 +226,18 @@ mod tests {
         let externs = Externs::default();
         let fixture = notebook(PAGE);
         let (project, pages) = (fixture.project(), fixture.pages());
-        assert!(bless(project, &pages, &externs).unwrap());
-        assert!(!bless(project, &pages, &externs).unwrap());
-        let outputs: Vec<_> = read(project).unwrap().into_values().map(|it| it.output).collect();
+        let compiling = || Ok(externs.clone());
+        assert_eq!(stale(project, &pages).unwrap().len(), 4);
+        assert!(bless(project, &pages, false, &compiling).unwrap());
+        assert!(!bless(project, &pages, true, &compiling).unwrap());
+        fs::write(project.src().join("introduction.md"), PAGE.replace("Ok(())", "Ok(()) // Done."))
+            .unwrap();
+        assert_eq!(stale(project, &fixture.pages()).unwrap(), []);
+        assert!(
+            !bless(project, &fixture.pages(), false, &|| panic!("a comment is compiled")).unwrap()
+        );
+        let outputs: Vec<_> =
+            read(project).unwrap().into_values().filter_map(|it| it.output).collect();
         assert!(outputs.contains(&"<b> & 1\n".into()) && outputs.contains(&"2\n".into()));
         assert_eq!(outputs.len(), 2, "{outputs:?}");
         assert_eq!(check(project, &pages, &externs).unwrap().0, 2);
@@ -213,6 +250,6 @@ mod tests {
         let edited = places(PAGE.replace("\"2\"", "\"3\""));
         assert_eq!(edited, (1, vec![("src/introduction.md".into(), Some(5))]));
         // The recordings of removed snippets are stale.
-        assert_eq!(places(String::new()), (0, vec![(FILE.into(), None); 2]));
+        assert_eq!(places(String::new()), (0, vec![(FILE.into(), None); 4]));
     }
 }

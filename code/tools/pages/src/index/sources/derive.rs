@@ -8,14 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use front::course::{RUNS, is_of_the_course};
 use front::project::Project;
 use front::{examples, names, owner};
 use notes::page::{Page, files_below, sources_below};
 use snippets::bundle::{Library, Sources, Uses};
 
-use super::{FILE, Files, Key, SourceMap, TOPICS};
+use super::{Files, Key, SourceMap, TOPICS};
 use crate::index::zoo::mutants::{self, Mutant};
 
 /// The crate that runs the examples, with its root below `code/`.
@@ -45,6 +45,15 @@ const MODULES: [(&str, &str); 3] =
 
 /// Returns the map for the code as it is, with the recordings and examples that the course's `pages` show.
 pub fn current(project: &Project, pages: &[Page]) -> Result<SourceMap> {
+    with_tests(project, pages, &[]).map(|(map, _)| map)
+}
+
+/// Like [`current`], but also returns the files of topics that are run by the tests in each of these files or folders.
+pub fn with_tests(
+    project: &Project,
+    pages: &[Page],
+    tests: &[&Path],
+) -> Result<(SourceMap, Vec<Files>)> {
     let (mut shown, mut run) = (BTreeSet::new(), BTreeSet::new());
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let whole = page.with_includes(project);
@@ -78,16 +87,12 @@ pub fn current(project: &Project, pages: &[Page]) -> Result<SourceMap> {
         }
     }
     map.insert(TOPICS.to_owned(), &topics);
-    Ok(map)
-}
-
-/// Writes the map. Returns whether that has changed it.
-pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
-    let map = current(project, pages)?;
-    if map == SourceMap::read(project) {
-        return Ok(false);
-    }
-    fs::write(project.root().join(FILE), map.to_string()).map(|()| true).context(FILE)
+    let run_by = |place: &&Path| {
+        let is_read = TESTS.iter().any(|folder| place.starts_with(project.code().join(folder)));
+        let files = is_read.then(|| finder.files_of_code(place)).flatten();
+        files.map_or_else(|| topics.clone(), |files| &files & &topics)
+    };
+    Ok((map, tests.iter().map(run_by).collect()))
 }
 
 /// Returns the files of topics, of examples and of the owner that a `{{#run}}` with these words does not run, as the code is now.

@@ -27,6 +27,9 @@ use crate::index::{code_hash, originals};
 /// The file of the recordings, from the root of the notebook.
 pub const FILE: &str = "code/tools/pages/runs.json";
 
+/// The crates beside the library that an example may use.
+const FURTHER_CRATES: [&str; 2] = ["problems", "zoo"];
+
 /// The code that must be unchanged for a recording to be used.
 #[derive(Clone, Copy)]
 pub(super) enum Unchanged {
@@ -98,6 +101,11 @@ impl<'a> Recordings<'a> {
                 .iter()
                 .map(|it| project.name_of(it)),
         );
+        let text = example.and_then(|(_, file)| shell::read_text(file).ok()).unwrap_or_default();
+        for name in FURTHER_CRATES.iter().filter(|name| text.contains(&format!("{name}::"))) {
+            let sources = sources_below(&project.code().join(name).join("src"))?;
+            files.extend(sources.iter().map(|file| project.name_of(file)));
+        }
         Ok(files)
     }
 
@@ -113,12 +121,13 @@ impl<'a> Recordings<'a> {
     }
 }
 
-/// Draws the runs of the notebook's own pages anew. Returns whether that has changed the file.
-pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
+/// Draws those runs of the notebook's own pages whose recordings do not fit, or `all`. Returns whether that has changed the file.
+pub fn bless(project: &Project, pages: &[Page], all: bool) -> Result<bool> {
     let (mut recordings, sources) = (Map::new(), Recordings::new(project));
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         let record = |id: &str, run: &str, input: Option<&Path>| {
-            let drawn = program::draw(project, id, run, input)?;
+            let kept = sources.find(id, run, Unchanged::All).filter(|_| !all);
+            let drawn = kept.map_or_else(|| program::draw(project, id, run, input), Ok)?;
             recordings.insert(id.to_owned(), sources.entry(run, &drawn)?);
             Ok(drawn)
         };
@@ -140,8 +149,7 @@ pub fn bless(project: &Project, pages: &[Page]) -> Result<bool> {
 pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
     let (mut passed, mut problems, recordings) = (0, Vec::new(), Recordings::new(project));
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
-        let stale =
-            "the first page would have to compile this run: run `cargo book bless --outputs`";
+        let stale = "the recorded picture of this run does not fit its code";
         let look_up = |id: &str, run: &str, _: Option<&Path>| {
             recordings.find(id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
         };
