@@ -65,7 +65,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.8",
         title: "eager reliable broadcast",
-        caption: "Without faults, three nodes send six packets for one broadcast. Four of them \
+        caption: "Without faults, three nodes send six messages for one broadcast. Four of them \
                   reach a node that already has m1.",
         play: || played(&eager()),
     },

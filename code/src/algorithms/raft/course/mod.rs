@@ -56,6 +56,7 @@ initially, and on recovery
     votes_received ← {}                     -- used by a candidate
     sent_length[j] ← 0 for every node j     -- used by a leader
     acked_length[j] ← 0 for every node j    -- used by a leader
+    start timer Election
 
 function last_term(length)        -- of the first length entries of log
     return 0 if length = 0, else log[length − 1].term
