@@ -111,21 +111,19 @@ def watch_pools(module: "Any") -> None:
         if not has_succeeded and not result._error_callback:
             unread[id(result)] = (result, value)
 
-    def ask(result: "Any", timeout: "float | None" = None) -> None:
-        if timeout is None:
-            result.wait()
+    def ask(result: object) -> None:
         unread.pop(id(result), None)
 
     for kind in (module.ApplyResult, module.MapResult):
         before(kind, "_set", finish)
-    before(module.ApplyResult, "successful", lambda result: ask(result, 0))
+    before(module.ApplyResult, "successful", ask)
     original_get = module.ApplyResult.get
 
     def get(result: object, timeout: "float | None" = None) -> object:
         try:
             return original_get(result, timeout)
         finally:
-            ask(result, 0)
+            ask(result)
 
     module.ApplyResult.get = get
     report_at_exit(unread)
