@@ -136,7 +136,7 @@ fn is_liveness(report: &Report, name: &str) -> bool {
 }
 
 fn golden_of(topic: &Topic) -> String {
-    format!("{}/golden/zoo-{}.txt", shell::package_folder().display(), topic.name)
+    format!("{}/tests/golden/zoo-{}.txt", shell::code_folder().display(), topic.name)
 }
 
 /// Returns the smallest runs of the topic's mutants from its golden file.

@@ -13,7 +13,7 @@ static FILES: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
     if let Some(files) = std::env::var_os("DISTSYS_PROGRAMS") {
         return serde_json::from_slice(files.as_encoded_bytes()).expect("it is an object of paths");
     }
-    let manifest = shell::package_folder().join("../Cargo.toml");
+    let manifest = shell::code_folder().join("Cargo.toml");
     let mut cargo = Command::new(env!("CARGO"));
     // With this test, cargo compiles the programs. After a plain `cargo test`, nothing is left to do.
     cargo.args(["test", "--quiet", "--no-run", "--test", "programs", "--manifest-path"]);
@@ -42,7 +42,7 @@ pub fn text(output: &Output) -> String {
 
 /// Returns the names of the programs of the course's exercises. An owner's examples are not among them.
 pub fn exercises() -> Vec<String> {
-    let examples = shell::package_folder().join("../examples");
+    let examples = shell::code_folder().join("examples");
     let files = std::fs::read_dir(examples).expect("the examples are there");
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
     let exercises = names.filter_map(|name| name.strip_suffix(".rs").map(str::to_string));

@@ -18,7 +18,7 @@ const HOW: &str = "\
 
 #[test]
 fn a_starter_is_the_file_of_its_project_under_its_requirements() {
-    let code = shell::package_folder().join("../..");
+    let code = shell::code_folder();
     for name in PROJECTS {
         let template = Template::named(name).unwrap();
         let about =

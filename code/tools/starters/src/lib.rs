@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn a_manual_has_all_requirements_of_the_rust_project_and_no_rust() {
-        let code = shell::package_folder().join("../..");
+        let code = shell::code_folder();
         let required = |text: &str| text.split("## ").nth(2).unwrap().matches("\n- ").count();
         let services = read(&code, "python/distsys/services.py").unwrap();
         for name in python_names() {
