@@ -17,6 +17,7 @@ fn repository(more: &str) -> Fixture {
         (".ci/run", &read(".ci/run")),
         (".ci/checks", &(read(".ci/checks") + stubs + more)),
         (".ci/resume", &read(".ci/resume")),
+        (".ci/install-mdbook", &read(".ci/install-mdbook")),
         (".gitignore", "/target"),
         (".ci/pull-request", &read(".ci/pull-request")),
         (".git/bin/cargo", "#!/bin/sh\necho ran cargo \"$@\"\n"),
@@ -181,4 +182,46 @@ fn a_browser_area_runs_again_only_for_its_inputs_but_always_in_ci() {
         assert_eq!(areas.collect::<Vec<_>>().join(" "), expected, "{file}");
     }
     assert_eq!(shell(&repository, "CI=true .ci/run").1.matches("ran browser_").count(), 3);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn mdbook_is_installed_in_the_version_of_the_lock_file() {
+    let repository = repository("");
+    let lock = repository.project().code().join("Cargo.lock");
+    let package = |name, version| format!("name = \"{name}\"\nversion = \"{version}\"\n\n");
+    fs::write(&lock, package("mdbook-core", "1.0.0") + &package("mdbook-driver", "7.8.9")).unwrap();
+    for (arguments, expected) in [
+        ("", "ran cargo install mdbook --version 7.8.9 --locked\n"),
+        ("tools", "ran cargo install mdbook --version 7.8.9 --locked --root tools\n"),
+        ("--version", "7.8.9\n"),
+    ] {
+        let command = format!("cd code; ../.ci/install-mdbook {arguments}");
+        assert_eq!(shell(&repository, &command), (true, expected.into()));
+    }
+    assert_eq!(shell(&repository, ".ci/install-mdbook --root"), (false, String::new()));
+    fs::write(&lock, package("mdbook-core", "1.0.0")).unwrap();
+    assert_eq!(shell(&repository, ".ci/install-mdbook"), (false, String::new()));
+}
+
+#[test]
+fn no_workflow_or_check_installs_mdbook_in_another_way() {
+    let project = Project::find().unwrap();
+    // An owner may have deleted the workflows.
+    let folders = [".ci", ".github/workflows"].map(|name| fs::read_dir(project.root().join(name)));
+    for file in folders.into_iter().flatten().flatten().map(|entry| entry.unwrap().path()) {
+        if file.ends_with("install-mdbook") {
+            continue;
+        }
+        let text = fs::read_to_string(&file).unwrap().to_lowercase();
+        for line in text.replace("\\\n", "").replace(".ci/install-mdbook", "").lines() {
+            let ways = ["install", "uses:", "curl", "wget", "micromamba", "npx", "pipx", "uvx"];
+            let installs = line.contains("mdbook") && ways.iter().any(|way| line.contains(way));
+            assert!(
+                !installs || line.trim_start().starts_with('#'),
+                "{} must get mdBook with .ci/install-mdbook: {line}",
+                file.display()
+            );
+        }
+    }
 }
