@@ -1,13 +1,15 @@
 //! Nodes and stores of other versions.
 
 use super::machines::{Machines, until};
-use super::{copy, pair};
+use super::{Folder, copy, pair};
 use distsys::layer::NodeId;
 use distsys::layer::names::{A, B, C};
 use net::disk::{Disk, DiskOptions};
 use net::wire::{GREETING, Hello, encode, put_frame};
 use std::io::{Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
+use std::path::Path;
+use std::process::Command;
 
 /// Takes a connection as a node of version 1 does, and returns whether it would log a refusal.
 fn refuses_as_version_1(listener: &TcpListener) -> bool {
@@ -55,6 +57,39 @@ fn stores_that_name_their_nodes_open_at_these_and_at_no_other() {
     until("it has the value", || machines.get() == pair("x", 41));
     std::fs::copy(machines.data(A).join("stable"), machines.data(C).join("stable")).unwrap();
     assert!(machines.refusal(C).contains("it is the store of node A, and not of C"));
+}
+
+/// Starts the cluster in a folder, gives it these commands, and returns its answers and its complaints.
+fn continued(folder: &Path, commands: &str) -> [String; 2] {
+    let input = folder.join("commands");
+    std::fs::write(&input, commands).unwrap();
+    let mut cluster = Command::new(shell::program!("cluster"));
+    cluster.args(["raft-once", "--no-fsync", "--dir"]).arg(folder);
+    let output = cluster.stdin(std::fs::File::open(input).unwrap()).output().unwrap();
+    [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
+}
+
+/// Release `f5a288b9` wrote this folder. It set x to 40 and y to 1, restarted A, swapped x for 41, and set t.
+#[test]
+fn stores_of_version_2_open_with_all_their_entries_and_their_watermarks() {
+    let released = shell::package_folder().join("tests/format-1/version-2");
+    let folder = Folder::new("version-2");
+    copy(&released, &folder);
+    let [answers, complaints] = continued(&folder, "at A get x\nat B get y\nat C get t\n");
+    assert!(answers.contains("\n41\n1\n\"a\"\n"), "{answers}{complaints}");
+    // The other nodes would hide the loss of one node's entries.
+    for node in NodeId::all(3) {
+        let [then, now] = [&*released, &*folder]
+            .map(|folder| std::fs::read(folder.join(format!("{node}/stable"))).unwrap());
+        assert!(now.len() > then.len() && now.starts_with(&then), "the store of {node}");
+    }
+
+    let damaged = Folder::new("version-2-damaged");
+    copy(&released, &damaged);
+    let store = std::fs::read(damaged.join("A/stable")).unwrap();
+    std::fs::write(damaged.join("A/stable"), &store[..store.len() - 1]).unwrap();
+    let [_, complaints] = continued(&damaged, "");
+    assert!(complaints.contains(&format!("it had at least {}", store.len())), "{complaints}");
 }
 
 #[test]

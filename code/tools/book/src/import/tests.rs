@@ -1,5 +1,6 @@
 mod code;
 mod commits;
+mod released;
 
 use notes::fixture::Fixture;
 use notes::stock::shuffled;

@@ -1,0 +1,79 @@
+//! A notebook into which release `f5a288b9` has imported the folder `log`. Never write its files anew.
+//!
+//! `Quorums.md` opts in. `Marks.md` does not, and only that page uses `scan.svg`. `Home/Plans.md` opts in, but the owner said
+//! no to its folder. Every private file has the word SECRET.
+
+use super::commits::{git, repository, staged};
+use super::*;
+
+const PRIVATE_FILES: [&str; 3] =
+    ["src/log/Marks.md", "src/log/Home/Plans.md", "own/private/attachments/log/scan.svg"];
+
+/// Returns a repository with the log, and all that the release wrote.
+fn imported_by_the_release() -> Fixture {
+    let stored = shell::package_folder().join("tests/format-1/folders");
+    let fixture = repository(&[]);
+    write(&fixture, ".gitignore", "/log/\n");
+    for file in files_below(&stored, &mut Vec::new()).unwrap() {
+        // Under their real names, the rules would keep the fixture itself from git.
+        let name = key(&file).replace("/gitignore", "/.gitignore");
+        write(&fixture, &name, fs::read(stored.join(file)).unwrap());
+    }
+    fixture
+}
+
+fn assert_nothing_private_is_staged(fixture: &Fixture) {
+    let commit = staged(fixture);
+    assert!(commit.contains("+Any two quorums overlap."), "{commit}");
+    for private in ["SECRET", "Marks", "Home", "Plans", "scan"] {
+        assert!(!commit.contains(private), "{private}: {commit}");
+    }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
+    let fixture = imported_by_the_release();
+    let (project, summary) = (fixture.project(), read(&fixture, "src/SUMMARY.md"));
+    let records = || {
+        let files = files_below(&project.root().join("own"), &mut Vec::new()).unwrap();
+        let names = files.into_iter().map(|file| format!("own/{}", key(&file)));
+        Vec::from_iter(names.map(|name| (read(&fixture, &name), name)))
+    };
+    let (imported, before) = (Imported::read(project).unwrap(), records());
+    for key in [HAS_PRIVATE_PAGES, PLAIN_BLOCKS_ARE_TEXT] {
+        assert!(imported.says(key, "log/Quorums.md"), "{key}");
+    }
+    let held_back = HeldBack::read(project.root()).unwrap();
+    assert_eq!(Vec::from_iter(held_back.paths()), ["log/Home/", "log/Marks.md"]);
+    assert_eq!(Vec::from_iter(&held_back.pages), ["log/Home/Plans.md", "log/Marks.md"]);
+    assert_nothing_private_is_staged(&fixture);
+
+    let mut ask = |folder: &str, _: &[&str]| panic!("the import takes {folder} for a new folder");
+    let report = run_asking(project, &project.root().join("log"), false, &mut ask).unwrap();
+    assert!(!report.iter().any(|line| line.starts_with("warning")), "{report:?}");
+    assert_eq!((read(&fixture, "src/SUMMARY.md"), records()), (summary, before));
+    assert!(!project.src().join(".gitignore").exists());
+    let ignored = git(&fixture, &format!("check-ignore {}", PRIVATE_FILES.join(" ")));
+    assert_eq!(Vec::from_iter(ignored.lines()), PRIVATE_FILES);
+    assert_nothing_private_is_staged(&fixture);
+}
+
+#[test]
+#[ignore = "needs git"]
+fn an_edited_log_replaces_the_copies_and_publishes_nothing_private() {
+    let fixture = imported_by_the_release();
+    let summary = read(&fixture, "src/SUMMARY.md");
+    // Only the stored hashes show that the owner has not edited the copies.
+    let pages = ["log/Quorums.md", "log/Marks.md", "log/Home/Plans.md"];
+    for page in pages {
+        write(&fixture, page, read(&fixture, page) + "\nMore.\n");
+    }
+    let (report, new_summary) = import(&fixture, "log");
+    assert_eq!(new_summary, summary, "{report}");
+    for page in pages {
+        assert_eq!(read(&fixture, &format!("src/{page}")), read(&fixture, page), "{report}");
+    }
+    assert!(PRIVATE_FILES.iter().all(|file| read(&fixture, file).contains("SECRET")));
+    assert_nothing_private_is_staged(&fixture);
+}
