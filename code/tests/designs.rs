@@ -1,5 +1,8 @@
 //! The tests of the course's examples other than exercises, in one program. `cargo book test` compiles any example that
 //! is not listed here by itself.
+//!
+//! Each design of a practice problem is one file that a reader can copy and change. It takes only its interface and its
+//! guarantees from `problems/`, so a flawed design repeats much of the correct one.
 
 #![allow(dead_code, reason = "each example has a `main`")]
 

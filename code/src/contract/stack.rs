@@ -1,4 +1,4 @@
-//! A layer on top of another one, which together are a layer again. Layers interact only here.
+//! A layer on top of another one, which together are a layer again. Layers interact only here and in `beside.rs`.
 
 use crate::layer::*;
 pub use crate::queue::Queue;

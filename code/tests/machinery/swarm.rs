@@ -21,6 +21,7 @@ fn seeds() -> Range<u64> {
     seeds.filter(|it| !it.is_empty()).expect("DISTSYS_SEEDS must be a range such as 0..300")
 }
 
+/// The parameters are drawn, and only the nodes that the model needs stay up. No liveness property may excuse most runs.
 #[test]
 fn every_scenario_keeps_its_guarantees_and_is_rarely_excused() {
     let (mut all, seeds) = (scenarios(), seeds());

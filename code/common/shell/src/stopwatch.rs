@@ -1,5 +1,8 @@
 //! Measures how long a program takes, without the time for which it waits for a processor. A limit on that is the same on
 //! a busy machine as on an idle one.
+//!
+//! No verdict may depend on how busy the machine is, so every limit counts events or uses this time. The one limit in wall
+//! time ends a grader's worker that does not answer (`grader/src/workers/pool.rs`).
 
 use std::fs;
 use std::path::Path;

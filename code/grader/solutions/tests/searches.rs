@@ -1,4 +1,6 @@
 //! The searches find their mistakes from most seeds, and raise no false alarm.
+//!
+//! A search reports a violation only after the run has been replayed from its script.
 
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::{Rounds, smallest};

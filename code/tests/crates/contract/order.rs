@@ -1,4 +1,6 @@
 //! Effects keep their order between layers.
+//!
+//! A stack carries out no effect by recursion: it has a queue for each layer.
 
 use Act::{Ask, Store, Tell};
 use Come::{Asked, Heard, Recovered};

@@ -1,4 +1,6 @@
 //! The guided search: the faults that it brings about, and those that it must not.
+//!
+//! It stays within its menu, and reports a violation only after the run has been replayed from its script.
 
 use contract::layer::names::{A, B, C};
 use contract::layer::{MILLIS, SECONDS, Time};

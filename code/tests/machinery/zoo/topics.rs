@@ -16,6 +16,7 @@ const ELSEWHERE: [&str; 3] = [
     "shared_text::nothing_lost_without_crash",
 ];
 
+/// Each has a stored run that rejects it. The harmless and the unseen mutants only test the grader, and have none.
 #[test]
 fn every_mutant_breaks_its_property() {
     TOPICS.par_iter().for_each(|topic| drop(mutants::each_breaks_its_property(topic)));

@@ -1,4 +1,6 @@
 //! Which further tests an owner's edits of the library call for.
+//!
+//! An edited algorithm gets all tests of its topic's behaviour, and a swarm test of every scenario that runs it.
 
 use std::collections::BTreeSet;
 

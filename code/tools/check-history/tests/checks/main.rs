@@ -1,4 +1,7 @@
 //! `cargo book check` and `cargo book replay`: their output for files, and the checkers behind them.
+//!
+//! A history passes only with a proof: code that shares nothing with the search replays the order that was found. For a set
+//! with equal times, the replay checks real time only. Every model is also compared with brute force.
 
 #![allow(clippy::unwrap_used, reason = "a test may")]
 

@@ -1,4 +1,7 @@
 //! An owner edits a copy of the real notebook, and types the commands of the manual. `DISTSYS_EDITS` sets the seed.
+//!
+//! A plain `cargo book test` passes after harmless edits of lessons and algorithms. The zoo has no mutants of a module that
+//! differs from `zoo/originals.txt`, so it compiles whenever the library does.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

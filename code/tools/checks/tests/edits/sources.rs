@@ -2,6 +2,8 @@
 //!
 //! A mutant can change a recording only if the recording runs its file. So in place of a build for each mutant, there is
 //! one in which every function of the algorithms notes its file in a log. The tests then make their recordings anew.
+//!
+//! Each cached output must list every algorithm that it depends on.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

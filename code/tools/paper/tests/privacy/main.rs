@@ -1,5 +1,7 @@
 //! Plants a secret in each kind of private place and a marker in each kind of public one, builds the notebook as its owner
 //! would, and searches all that the build has made.
+//!
+//! No output may have anything of a private page, a comment or a private file.
 #![cfg(test)]
 
 mod places;

@@ -1,4 +1,6 @@
 //! What a commit gets after an import. Git itself is asked, and every private thing has the word SECRET.
+//!
+//! A commit has neither the text nor the name of anything that an import has held back.
 
 use std::process::Command;
 
