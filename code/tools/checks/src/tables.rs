@@ -1,4 +1,4 @@
-//! The committed files with generated text: the tables in README.md, CONTRIBUTING.md, the introduction, the glossary and
+//! The committed files with generated text: the tables in README.md, code/README.md, the introduction, the glossary and
 //! the files of measurements, the names of the cards, and the steps of the builders' projects.
 //!
 //! The built notebook gets its tables from the preprocessor. So in a notebook with an owner's work, the course's files
@@ -28,7 +28,7 @@ const FILES: [(&str, &str); 4] = [
     ("README.md", "src/"),
     ("src/introduction.md", ""),
     ("src/glossary.md", ""),
-    ("code/CONTRIBUTING.md", "../src/"),
+    ("code/README.md", "../src/"),
 ];
 
 /// Rewrites the files that are out of date, and returns their names. Writes nothing if a table was edited by hand.

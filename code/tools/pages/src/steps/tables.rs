@@ -129,7 +129,7 @@ fn sections(course: &Course, base: &str) -> String {
     table
 }
 
-/// Returns the table of algorithms with their pages, files and tests. Paths are relative to CONTRIBUTING.md, the only
+/// Returns the table of algorithms with their pages, files and tests. Paths are relative to code/README.md, the only
 /// file with this table.
 fn algorithms(base: &str) -> String {
     let mut table =

@@ -86,7 +86,7 @@ pub fn check(
     let snippets = snippets(project, pages);
     let mut passed = 0;
     let mut problems = stale(project, pages)?;
-    problems.iter_mut().for_each(|problem| problem.what += ": run `cargo book bless --outputs`");
+    problems.iter_mut().for_each(|problem| problem.what += ": run `cargo book bless`");
     for (snippet, (hash, fresh)) in snippets.iter().zip(run(project, &snippets, externs)?) {
         match recorded.get(&hash) {
             Some(old) if old.output == fresh.output => passed += usize::from(old.output.is_some()),
