@@ -38,7 +38,7 @@ fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
     let records = || {
         let files = files_below(&project.root().join("own"), &mut Vec::new()).unwrap();
         let names = files.into_iter().map(|file| format!("own/{}", key(&file)));
-        Vec::from_iter(names.map(|name| (read(&fixture, &name), name)))
+        names.map(|name| (read(&fixture, &name), name)).collect::<Vec<_>>()
     };
     let (imported, before) = (Imported::read(project).unwrap(), records());
     for key in [HAS_PRIVATE_PAGES, PLAIN_BLOCKS_ARE_TEXT] {
@@ -55,7 +55,7 @@ fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
     assert_eq!((read(&fixture, "src/SUMMARY.md"), records()), (summary, before));
     assert!(!project.src().join(".gitignore").exists());
     let ignored = git(&fixture, &format!("check-ignore {}", PRIVATE_FILES.join(" ")));
-    assert_eq!(Vec::from_iter(ignored.lines()), PRIVATE_FILES);
+    assert_eq!(ignored.lines().collect::<Vec<_>>(), PRIVATE_FILES);
     assert_nothing_private_is_staged(&fixture);
 }
 
