@@ -40,7 +40,12 @@ pub fn scratch_folder() -> &'static Path {
 #[macro_export]
 macro_rules! program {
     ($name:literal) => {
-        std::env::var(concat!("CARGO_BIN_EXE_", $name))
-            .unwrap_or_else(|_| env!(concat!("CARGO_BIN_EXE_", $name)).to_owned())
+        $crate::program_or($name, env!(concat!("CARGO_BIN_EXE_", $name)))
     };
+}
+
+/// The part of [`program!`] that happens at run time.
+#[doc(hidden)]
+pub fn program_or(name: &str, compiled: &str) -> String {
+    env::var(format!("CARGO_BIN_EXE_{name}")).unwrap_or_else(|_| compiled.to_owned())
 }

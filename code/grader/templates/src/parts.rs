@@ -63,5 +63,9 @@ fn every_project_has_its_parts_and_none_is_left_over() {
     compare(&python, pages, &format!("{page} with `{editor}`"));
     let listed = &entries("../src/SUMMARY.md", "(python/NAME.md)") - &(&others - &python);
     compare(&python, listed, "python/NAME.md in ../src/SUMMARY.md");
-    assert!(wrong.is_empty(), "see \"Adding a project\" in grader/README.md:\n{}", wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "see \"Adding a project\" in grader/README.md:\n{}",
+        wrong.join("\n")
+    );
 }

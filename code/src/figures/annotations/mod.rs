@@ -155,7 +155,7 @@ impl Annotations {
                 self.periods.push(Period { from: start, to: end, text: text.to_string(), is_wait });
             }
             Some(_) => {
-                self.misplaced.push(format!("{text:?} needs two events of one node, in order"))
+                self.misplaced.push(format!("{text:?} needs two events of one node, in order"));
             }
             None => {}
         }

@@ -32,6 +32,13 @@ pub(super) struct Frame<'a> {
     moment_of: BTreeMap<usize, usize>,
 }
 
+/// Returns the space that the times at the left edge need.
+fn axis_width(story: &Story<'_>, moments: &[Moment], times: Times) -> i32 {
+    let numbers = moments.iter().map(|moment| times.number(moment.at));
+    let breaks = left_out(story, moments).into_iter().map(|span| break_text(times, span));
+    numbers.chain(breaks).map(|text| text_width(&text)).fold(text_width("ms"), i32::max) + 6
+}
+
 impl<'a> Frame<'a> {
     pub(super) fn of(story: &'a Story<'a>, style: &'a Style, moments: &[Moment]) -> Self {
         let numbered = moments.iter().enumerate();
@@ -41,12 +48,8 @@ impl<'a> Frame<'a> {
         let side_texts = moment_of.keys().filter_map(text).collect();
         let times = Times::of(story.trace);
         let written: Vec<String> = moments.iter().map(|moment| times.number(moment.at)).collect();
-        let widths = written.iter().map(|time| text_width(time));
-        let breaks = left_out(story, moments).into_iter();
-        let breaks = breaks.map(|span| text_width(&break_text(times, span)));
-        let axis = widths.chain(breaks).max().unwrap_or(0).max(text_width("ms")) + 6;
         let annotations = &story.annotations;
-        let gutter = if annotations.timeless { 0 } else { axis };
+        let gutter = if annotations.timeless { 0 } else { axis_width(story, moments, times) };
         let is_faded = |flight: &Flight| annotations.faded.contains(&flight.sent);
         let arrow_text = |flight: &Flight| {
             if let Some(text) = annotations.labels.get(&flight.began) {

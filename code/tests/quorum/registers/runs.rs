@@ -15,7 +15,7 @@ use distsys::replication::{CompareAndSwap, LocalCopy};
 use distsys::scenarios::registers::style;
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult, Registers, SwapOp};
 use distsys::sim::printed::Printed;
-use distsys::sim::{Fault, Network, TraceOf, What, World};
+use distsys::sim::{Fault, Network, Text, Trace, TraceOf, What, World};
 use distsys::spec::registers;
 use tests::golden;
 
@@ -161,9 +161,8 @@ fn timeline(name: &str, caption: &str, trace: &TraceOf<Registers<&'static str>>)
     golden::check(&format!("{name}.html"), &timeline.figure(name, caption));
 }
 
-/// Two disconnected devices edit different parts of one appointment.
-#[test]
-fn recorded_local_copies_converge_and_lose_an_edit() {
+/// Plays two disconnected devices that edit different parts of one appointment.
+fn two_edits_of_one_appointment() -> Trace<Text> {
     let node = LocalCopy::new(2).holding('x', "Dentist 9:00").over(Retransmit::new(2));
     let mut world = World::new(1, vec![node; 2]).with_network(Network::calm());
     for (from, to) in [(A, B), (B, A)] {
@@ -180,7 +179,12 @@ fn recorded_local_copies_converge_and_lose_an_edit() {
         world.request_at(ms * MILLIS, node, Invoke { op: OpId { client, number: 0 }, call });
     }
     world.run_until(100 * MILLIS).unwrap();
-    let trace = world.trace().text();
+    world.trace().text()
+}
+
+#[test]
+fn recorded_local_copies_converge_and_lose_an_edit() {
+    let trace = two_edits_of_one_appointment();
     let run = Events::of(&trace);
     let appointment = |event: &Events| {
         let printed = Printed::parse(event.value().unwrap()).unwrap();

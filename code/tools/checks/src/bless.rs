@@ -24,7 +24,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
                 return date_own_cards(&project);
             }
             Arg::Value(name) if topic.is_none() => {
-                topic = Some(name.to_string_lossy().into_owned())
+                topic = Some(name.to_string_lossy().into_owned());
             }
             other => return Err(unexpected(other)),
         }

@@ -98,7 +98,7 @@ impl Exercises {
             match exercises.all.last().filter(|first| first.number == exercise.number) {
                 // An owner's sheet may count from 1. Such a number counts only on its page.
                 Some(_) if !is_of_the_course(&format!("src/{}", exercise.page)) => {
-                    exercises.answers.push(exercise)
+                    exercises.answers.push(exercise);
                 }
                 Some(Exercise { number, page, line, .. }) => {
                     let what = format!(

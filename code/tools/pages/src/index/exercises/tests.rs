@@ -105,7 +105,7 @@ fn any_words_give_a_run_or_a_message() {
             notes::stock::shuffled(&["a.py", " ", " < ", "é", "'", "\"", "\\", "../"], 6, seed);
         match Run::read(fixture.project(), "src/a.md", &words) {
             Ok(run) => {
-                assert!(run.program().is_none_or(|program| program.file().is_file()), "{words:?}")
+                assert!(run.program().is_none_or(|program| program.file().is_file()), "{words:?}");
             }
             Err(message) => assert!(!message.is_empty()),
         }

@@ -1,7 +1,7 @@
 //! The part of a program's output that a page shows.
 
 use std::env;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Result, ensure};
 use figures::drawing::escape;
@@ -112,12 +112,12 @@ pub(super) struct OwnFolders {
 
 impl OwnFolders {
     pub(super) fn of(project: &Project, folder: &Path) -> Self {
-        Self::with_home(&[folder, project.root()], env::home_dir())
+        Self::with_home(&[folder, project.root()], env::home_dir().as_deref())
     }
 
-    fn with_home(near: &[&Path], home: Option<PathBuf>) -> Self {
+    fn with_home(near: &[&Path], home: Option<&Path>) -> Self {
         let near = near.iter().flat_map(|folder| spellings(folder)).collect();
-        Self { near, home: home.as_deref().map(spellings).unwrap_or_default() }
+        Self { near, home: home.map(spellings).unwrap_or_default() }
     }
 
     pub(super) fn removed_from(&self, text: &str) -> String {
@@ -181,7 +181,7 @@ mod tests {
     #[test]
     fn no_path_in_the_home_is_left() {
         let near = ["/home/ann/my book/src/ex", "/home/ann/my book"].map(Path::new);
-        let folders = OwnFolders::with_home(&near, Some("/home/ann/".into()));
+        let folders = OwnFolders::with_home(&near, Some(Path::new("/home/ann/")));
         for (printed, shown) in [
             ("File \"/home/ann/my book/src/ex/a.py\", line 1", "File \"a.py\", line 1"),
             ("in /home/ann/my book/src/ex.", "in .."),
