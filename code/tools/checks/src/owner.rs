@@ -114,7 +114,7 @@ fn additions_pass_without_bless_and_bless_changes_no_id_and_no_line_of_the_owner
     let has = |id| before.0.iter().any(|found| found == id);
     IDS.lines().for_each(|id| assert!(has(id), "the card {id} has lost its id"));
     RETIRED.lines().for_each(|id| assert!(!has(id), "the id {id} belonged to another question"));
-    assert_eq!(tables::bless(copy.project()).unwrap(), ["own/cards.json"]);
+    assert_eq!(tables::bless(copy.project()).unwrap(), ["own/cards.json", "own/exercises.md"]);
     assert_eq!((ids(copy.project()), read(&copy, "src/SUMMARY.md"), read(&copy, MINE)), before);
     assert_eq!(problems(&copy), [""; 0]);
     assert_eq!(tables::bless(copy.project()).unwrap(), [""; 0], "a second time");

@@ -143,7 +143,13 @@ fn an_owner_s_commit_merges_with_a_newer_notebook_and_builds() {
     notebook.git(&["checkout", "owner"]);
     notebook.write("src/ticks/README.md", PAGE);
     notebook.replace(SUMMARY, LAST, &format!("{LAST}- [Ticks](ticks/README.md)\n"));
-    let own = ["own/card-times.txt", "own/cards.json", SUMMARY, "src/ticks/README.md"];
+    let own = [
+        "own/card-times.txt",
+        "own/cards.json",
+        "own/exercises.md",
+        SUMMARY,
+        "src/ticks/README.md",
+    ];
     assert_eq!(notebook.bless_and_commit(), own);
 
     notebook.git(&["merge", "--no-edit", "newer"]);

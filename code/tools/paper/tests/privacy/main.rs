@@ -225,11 +225,11 @@ fn its_pdfs_have_no_secret_either() {
 fn stock_mdbook_leaves_out_private_pages_and_names_private_files() {
     let notebook = Notebook::new(0);
     let said = notebook.succeeds("mdbook build", &[]);
-    assert!(
-        said.contains("private files: src/place0/img/a b.svg")
-            && said.contains("`cargo book build`"),
-        "{said}"
-    );
+    let (private, harmless) = said.split_once("files that no page needs").expect(&said);
+    for file in ["src/place0/img/a b.svg", "src/place18/zsecret18x.pdf", "src/place9/part.txt"] {
+        assert!(private.contains(&format!("\n  {file}\n")), "{file} is not named in {said}");
+    }
+    assert!(harmless.contains(".obsidian") && harmless.contains("`cargo book build`"), "{said}");
     let mut pages = notebook.texts("book");
     pages.retain(|name, _| name.ends_with(".html") || name.ends_with(".js"));
     assert_eq!(having("zsecret", &pages), [""; 0]);
