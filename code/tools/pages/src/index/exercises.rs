@@ -206,7 +206,11 @@ impl<'a> Exercises<'a> {
         let mut programs = self.programs();
         programs.retain(|(program, _)| !covered.contains(program.file()));
         let unrun = |(program, page): (Program, &str)| {
-            let path = relative(folder_of(&self.project().src().join(page)), program.path());
+            let mut path = relative(folder_of(&self.project().src().join(page)), program.path());
+            // Without a slash, a scenario or an example of the same name would run instead.
+            if program.path().is_dir() && path != "." {
+                path.push('/');
+            }
             let quote = if path.contains(char::is_whitespace) { "\"" } else { "" };
             let input =
                 if self.sources.of_program(&program).reads_input { " < input.txt" } else { "" };

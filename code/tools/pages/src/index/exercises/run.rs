@@ -99,7 +99,8 @@ fn program(project: &Project, folder: &Path, path: &str) -> Result<Option<Progra
 }
 
 fn is_named(project: &Project, name: &str) -> bool {
-    examples::named_in(project, name).is_some() || names::runs(project).check(name).is_ok()
+    let is_scenario = names::scenarios(project).known.iter().any(|known| known == name);
+    is_scenario || examples::named_in(project, name).is_some()
 }
 
 fn no_such_file(project: &Project, file: &Path) -> String {

@@ -284,3 +284,25 @@ fn an_exercise_is_found_by_its_directive_its_folder_or_its_page() {
     ];
     assert_eq!(found, expected);
 }
+
+#[test]
+fn each_suggested_line_runs_the_folder_that_it_names() {
+    let files = [
+        ("code/src/scenarios/lib.rs", r#"const LABEL: &str = "echo";"#),
+        ("src/l/README.md", ""),
+        ("src/l/echo/Cargo.toml", ""),
+        ("src/l/echo/src/main.rs", "fn main() {}"),
+        ("src/l/raft/Cargo.toml", ""),
+        ("src/l/raft/src/main.rs", "fn main() {}"),
+    ];
+    asked(&files, |project, exercises| {
+        let read = |words: &str| Run::read(project, "src/l/README.md", words).unwrap();
+        let unrun = exercises.unrun();
+        assert_eq!(unrun.len(), 2);
+        for Unrun { program, line, .. } in unrun {
+            let words = line.trim_start_matches("{{#run ").trim_end_matches("}}");
+            assert_eq!(read(words).program(), Some(&program), "{line}");
+        }
+        assert!(read("echo").program().is_some(), "only a scenario's name comes before a folder");
+    });
+}
