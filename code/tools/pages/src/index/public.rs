@@ -78,7 +78,7 @@ impl Reason {
             Self::PrivateFolder => "with folders that have only private pages",
             Self::Tool => "as the folders of tools",
             Self::Comments => "because comments can be removed only from pages",
-            Self::Unneeded => "as imported attachments that no page uses",
+            Self::Unneeded => "as imported attachments that no page shows or links to",
             Self::Solution => "with the solutions",
         }
     }

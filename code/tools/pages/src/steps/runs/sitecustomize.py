@@ -55,6 +55,14 @@ def watch_servers(module: "Any") -> None:
 def watch_event_loops(module: "Any") -> None:
     before(module.BaseEventLoop, "default_exception_handler", lambda _, context: note(context.get("exception"), "a task"))
 
+    class Task(module.tasks.Task):  # type: ignore[misc]
+        """Python's own task forgets its exception if it is cancelled after it has failed."""
+
+        def cancel(self, *arguments: object, **keywords: object) -> bool:
+            return not self.done() and bool(super().cancel(*arguments, **keywords))
+
+    module.tasks.Task = Task
+
 
 def watch_processes(module: "Any") -> None:
     """Wraps `run` in the child. A subclass may have replaced that method, and `multiprocessing` offers no hook."""
