@@ -22,7 +22,7 @@ use crate::Tests;
 pub(super) const FILE: &str = "code/tests/blessed.txt";
 
 /// The code by which a test writes a file.
-const WRITING: [&str; 2] = ["golden::check", "\"BLESS\""];
+const WRITING: [&str; 3] = ["golden::check(", "golden::check_", "\"BLESS\""];
 /// The names of the files at which a crate begins.
 const ROOTS: [&str; 3] = ["Cargo.toml", "lib.rs", "main.rs"];
 
