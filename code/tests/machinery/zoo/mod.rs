@@ -66,7 +66,9 @@ fn each_mutant_has_one_picture_and_there_are_no_others() {
         let is_expected = missing.remove(&*file.file_name().to_string_lossy());
         assert!(is_expected, "{} is of no mutant, or exists twice", file.path().display());
     }
-    assert!(missing.is_empty(), "these are missing: {missing:?}");
+    // Another test is then drawing the pictures of new mutants.
+    let is_blessed = std::env::var_os("BLESS").is_some();
+    assert!(missing.is_empty() || is_blessed, "run `cargo book bless` to draw these: {missing:?}");
 }
 
 fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {

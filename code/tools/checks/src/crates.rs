@@ -219,7 +219,8 @@ impl Compiled {
         for report in side_by_side(programs, run) {
             all.add(report.context(NOT_STARTED)?);
         }
-        if all.passed.is_empty() && all.remembered == 0 && all.problems.is_empty() {
+        let is_idle = all.passed.is_empty() && all.remembered == 0 && all.problems.is_empty();
+        if is_idle && mode != Mode::Bless {
             bail!("no test has run");
         }
         Ok(all)

@@ -7,6 +7,7 @@ mod golden;
 pub(crate) mod patches;
 #[cfg(test)]
 mod tests;
+mod writing;
 
 use std::cell::OnceCell;
 use std::fs;
@@ -84,10 +85,10 @@ impl Kind {
     /// Returns why a stale file of this kind is only named, if it fails no check.
     pub fn why_it_may_lag(self) -> Option<&'static str> {
         match self {
-            Self::Golden => Some("only the tests can tell whether they differ"),
-            Self::Modules => {
-                Some("a release compiles them, and only `cargo book labs --check` fails")
-            }
+            Self::Golden => Some(
+                "only the tests can tell whether they differ, and `cargo book bless` runs those",
+            ),
+            Self::Modules => Some("you need not compile them, because the next release will"),
             _ => None,
         }
     }
@@ -150,9 +151,7 @@ impl<'a> Generated<'a> {
             Kind::Patches => return patches::misfits(project),
             Kind::Tables => return Ok(tables::check_course(project)?.1),
             Kind::CardTimes => return downloads::undated_cards(project),
-            Kind::Modules => {
-                return Ok(MODULES.iter().filter_map(|module| module.check(project)).collect());
-            }
+            Kind::Modules => return Ok(MODULES.iter().filter_map(|it| it.lag(project)).collect()),
         };
         let with_remedy = |problem: Problem| Problem {
             what: problem.what + ": run `cargo book bless`",
@@ -219,12 +218,11 @@ impl<'a> Generated<'a> {
         for round in rounds.iter().filter(|round| !round.is_empty()) {
             // The tests of the graded projects read what this writes.
             self.renew(Kind::Tables, scope)?;
-            let blessed = crate::run_only(
-                &crate::compile(self.project, golden::tests_of(round))?,
-                Mode::Bless,
-            );
-            blessed
-                .map_err(|_| anyhow!("a test fails, so some golden files may not be rewritten"))?;
+            for tests in golden::tests_before(round).into_iter().chain([golden::tests_of(round)]) {
+                crate::run_only(&crate::compile(self.project, tests)?, Mode::Bless).map_err(
+                    |_| anyhow!("a test fails, so some golden files may not be rewritten"),
+                )?;
+            }
             keys.store(round, writers)?;
         }
         Ok(!due.is_empty())

@@ -96,6 +96,11 @@ impl Module {
         Some(Problem::new(self.path, format!("{why}: run `cargo book {}`", self.command)))
     }
 
+    /// Like [`Self::check`], but without the command, because an ordinary change leaves the modules to the next release.
+    pub(crate) fn lag(&self, project: &Project) -> Option<Problem> {
+        self.why_stale(project).map(|why| Problem::new(self.path, why))
+    }
+
     fn why_stale(&self, project: &Project) -> Option<String> {
         let stamp = shell::read_text(project.root().join(self.stamp)).unwrap_or_default();
         let (header, body) = stamp.split_once('\n').unwrap_or_default();

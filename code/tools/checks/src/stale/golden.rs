@@ -16,13 +16,14 @@ use pages::index::sources::Files;
 use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
+use super::writing::Writing;
 use crate::Tests;
 
 /// The file of the keys, from the root of the notebook.
 pub(super) const FILE: &str = "code/tests/blessed.txt";
 
-/// The code by which a test writes a file.
-const WRITING: [&str; 3] = ["golden::check(", "golden::check_", "\"BLESS\""];
+/// The test target and the test that store a failing run of each broken variant, which many other tests read.
+const STORING_RUNS: (&str, &str) = ("machinery", "zoo::topics::every_mutant_breaks_its_property");
 /// The names of the files at which a crate begins.
 const ROOTS: [&str; 3] = ["Cargo.toml", "lib.rs", "main.rs"];
 
@@ -58,16 +59,14 @@ impl Writer {
                     vec![root.clone()]
                 };
                 let folder = root.with_file_name("");
+                let mut sources = files_of_libraries(packages, package);
+                sources.extend(own.iter().cloned());
                 let places: Vec<_> = if topics.contains(&name) {
                     vec![folder.clone()]
                 } else {
-                    own.iter().filter(|file| writes(file)).cloned().collect()
+                    let writing = Writing::among(&sources);
+                    own.into_iter().filter(|file| writing.is_in_file(file)).collect()
                 };
-                if places.is_empty() {
-                    continue;
-                }
-                let mut sources = files_of_libraries(packages, package);
-                sources.extend(own);
                 // The tests of the topics start the programs of the exercises.
                 sources.extend(
                     topics
@@ -109,6 +108,13 @@ impl Writer {
     pub(super) fn name(&self) -> String {
         format!("{} {}", self.target, self.module).trim_end().to_owned()
     }
+}
+
+/// Returns the tests to run before these writers, because they read the stored runs of the broken variants.
+pub(super) fn tests_before(writers: &[&Writer]) -> Option<Tests> {
+    let (target, test) = STORING_RUNS;
+    let storing = || Tests::Named([(target.into(), vec![test.into()])].into());
+    writers.iter().any(|writer| writer.target == target).then(storing)
 }
 
 /// Returns the selection of these writers' tests.
@@ -218,10 +224,6 @@ fn files_of_crate(root: &Path) -> Vec<PathBuf> {
         .filter_entry(|entry| !is_foreign(entry));
     let files = all.flatten().map(DirEntry::into_path);
     files.filter(|file| file.extension().is_some_and(|ending| ending == "rs")).collect()
-}
-
-fn writes(file: &Path) -> bool {
-    shell::read_text(file).is_ok_and(|text| WRITING.iter().any(|code| text.contains(code)))
 }
 
 /// Returns the path of the module in a file, as in `lab::pages::`, given the folder of its crate's root.

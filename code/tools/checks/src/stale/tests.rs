@@ -59,3 +59,13 @@ fn a_comment_makes_nothing_stale_and_an_edit_only_what_runs_it() {
             .all(|stale| stale.what.ends_with("`cargo book bless`"))
     );
 }
+
+#[test]
+fn a_test_that_writes_through_a_helper_or_a_macro_is_blessed() {
+    let writers = Writer::all(&Project::find().unwrap()).unwrap();
+    let names: Vec<_> = writers.iter().map(Writer::name).collect();
+    for name in ["guarantees detector::", "machinery zoo::topics::", "programs"] {
+        assert!(names.iter().any(|found| found == name), "{name} is not among {names:?}");
+    }
+    assert!(!names.iter().any(|name| name.starts_with("edits")), "it only names the function");
+}
