@@ -22,6 +22,7 @@ export async function testLectures({ open, test }) {
         await page.emulateMedia({ media: "screen" });
         await page.locator("#ties-and-deletions + button").click();
         assert.deepEqual(await shown(), [true, false, true, false]);
+        await page.getByRole("button", { name: "Fugue has the same entries" }).click();
         await page.getByRole("link", { name: "Fugue (optional)" }).first().click();
         await fugue.waitFor();
         await switchOf(page).uncheck();
@@ -42,13 +43,13 @@ export async function testLectures({ open, test }) {
         assert.ok(await page.getByLabel("leave out the questions").isChecked());
     });
 
-    await test("only the lectures: our own detail folds, and what differs from the slides is said beside the code", async () => {
+    await test("only the lectures: our own detail and our additions fold, and the examined handlers stay", async () => {
         const { page } = await open("ch07-replica-consistency/7.1-two-phase-commit");
-        const parts = ["such locks expire after two seconds", "differs from the slides", "function on_prepare"];
+        const parts = ["such locks expire after two seconds", "The slides have only the handlers", "function on_prepare", "on delivering Vote"];
         const shown = () => page.evaluate((all) => all.map((it) => document.querySelector("main").innerText.includes(it)), parts);
-        assert.deepEqual(await shown(), [true, true, true]);
+        assert.deepEqual(await shown(), [true, true, true, true]);
         await switchOf(page).check();
-        assert.deepEqual(await shown(), [false, true, true]);
+        assert.deepEqual(await shown(), [false, false, false, true]);
     });
 
     await test("optional pages are marked in the sidebar while the switch is off", async () => {

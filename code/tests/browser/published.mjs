@@ -158,7 +158,7 @@ export async function testPublished({ root, all, browser, test }) {
     await test("published: a refusal of the Playground is told in words", async () => {
         const page = await context.newPage();
         await page.goto(`${site.url}${FEW[0]}.html`);
-        const snippet = page.locator(".playground").first();
+        const snippet = page.locator(".playground:visible").first();
         const edit = (/** @type {string} */ code) =>
             snippet.locator("code.editable").evaluate((element, code) => {
                 /** @type {any} */ (window).ace.edit(element).setValue(code, -1);

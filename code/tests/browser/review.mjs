@@ -293,9 +293,9 @@ export async function testReview({ open, test, each, barriers }) {
         await page.goto(paragraph);
         const inSight = await page.locator("main p").evaluateAll((all) => all.some((one) => {
             const { top, bottom } = one.getBoundingClientRect();
-            return one.textContent?.includes("θ = t3 + δ/2") && top > 0 && bottom < innerHeight;
+            return one.textContent?.includes("The client sends a request at time") && top > 0 && bottom < innerHeight;
         }));
-        assert.ok(inSight, paragraph);
+        assert.ok(inSight && paragraph.includes(":~:text=The%20client%20sends"), paragraph);
         await page.goto("about:blank");
         await page.goto(lab);
         await page.locator("#lab-clock-sync.lab-live").waitFor();
