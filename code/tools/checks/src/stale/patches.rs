@@ -1,17 +1,56 @@
 //! The patches that no longer apply to the algorithms. Only a person can rewrite one.
 
-use anyhow::Result;
+use anyhow::{Context as _, Error, Result, ensure};
 use front::project::Project;
 use notes::page::{files_below, sources_below};
 use notes::problem::Problem;
 use pages::index::zoo::{Mutant, all_mutants};
+use serde::Deserialize;
+use snippets::editable::Program;
 
 const MUTANTS: &str = "code/zoo/src/mutants";
 const ALGORITHMS: &str = "code/src/algorithms";
+const CORRECT_EDITS: &str = "code/harnesses/correct-edits.json";
+
+/// An edit that the quick runs of a harness must accept.
+#[derive(Deserialize)]
+pub(crate) struct CorrectEdit {
+    pub(crate) harness: String,
+    pub(crate) about: String,
+    /// Each text is replaced wherever it occurs in the program.
+    edits: Vec<(String, String)>,
+}
+
+impl CorrectEdit {
+    pub(crate) fn all(project: &Project) -> Result<Vec<Self>> {
+        serde_json::from_str(&text_of(project, CORRECT_EDITS)).context(CORRECT_EDITS)
+    }
+
+    /// Returns the edited program.
+    pub(crate) fn applied(&self, project: &Project) -> Result<String> {
+        let main = format!("code/harnesses/examples/{}.rs", self.harness);
+        let mut code = Program::read(project, &main, None, &|_| ()).map_err(Error::msg)?.joined();
+        for (old, new) in &self.edits {
+            ensure!(code.contains(old), "its program no longer has {old:?}");
+            code = code.replace(old, new);
+        }
+        Ok(code)
+    }
+}
 
 /// Returns a problem for each, at the place where it is written.
 pub(crate) fn misfits(project: &Project) -> Result<Vec<Problem>> {
-    Ok([of_zoo(project)?, of_browser_tests(project)?].concat())
+    Ok([of_zoo(project)?, of_harnesses(project)?, of_browser_tests(project)?].concat())
+}
+
+fn of_harnesses(project: &Project) -> Result<Vec<Problem>> {
+    let misfit = |edit: &CorrectEdit| {
+        let (CorrectEdit { harness, about, .. }, why) = (edit, edit.applied(project).err()?);
+        let what =
+            format!("the edit of {harness} with {about} does not apply, because {why}: correct it");
+        Some(Problem::new(CORRECT_EDITS, what))
+    };
+    Ok(CorrectEdit::all(project)?.iter().filter_map(misfit).collect())
 }
 
 fn of_zoo(project: &Project) -> Result<Vec<Problem>> {
@@ -94,15 +133,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_renamed_field_names_each_patch_that_has_it() {
+    fn a_renamed_field_and_a_changed_timeout_name_each_patch_that_has_them() {
         let (real, copy) = (Project::find().unwrap(), Fixture::new(&[]));
-        let folders = [ALGORITHMS, MUTANTS]
+        let folders = [ALGORITHMS, MUTANTS, "code/harnesses"]
             .map(|folder| files_below(&real.root().join(folder), "rs").unwrap());
         let names = folders.iter().flatten().map(|file| real.name_of(file));
-        for name in names.chain(["code/tests/browser/differences.mjs".into()]) {
+        for name in
+            names.chain(["code/tests/browser/differences.mjs", CORRECT_EDITS].map(String::from))
+        {
             let text = text_of(&real, &name);
             let renamed = if name.ends_with("link/fifo.rs") {
                 text.replace("last_sent", "sent_count")
+            } else if name.ends_with("detector/heartbeat.rs") {
+                text.replace("growth: period / 2", "growth: period")
             } else {
                 text
             };
@@ -119,6 +162,7 @@ mod tests {
             "fifo-own-twice",
             "fifo-counts-after-sending",
             "differences.mjs:",
+            "the edit of failure_detector with",
             "bless link`",
         ] {
             assert!(said.contains(named), "{named} is missing in\n{said}");
