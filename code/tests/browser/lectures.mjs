@@ -23,7 +23,7 @@ export async function testLectures({ open, test }) {
         await page.locator("#ties-and-deletions + button").click();
         assert.deepEqual(await shown(), [true, false, true, false]);
         await page.getByRole("button", { name: "Fugue has the same entries" }).click();
-        await page.getByRole("link", { name: "Fugue (optional)" }).first().click();
+        await page.getByRole("link", { name: "Fugue", exact: true }).first().click();
         await fugue.waitFor();
         await switchOf(page).uncheck();
         assert.deepEqual(await shown(), [true, true, true, true]);
@@ -37,6 +37,7 @@ export async function testLectures({ open, test }) {
         await switchOf(page).check();
         assert.match(await next.getAttribute("href"), /6\.2-raft\.html/);
         assert.ok(await leases.isHidden());
+        assert.ok(await page.getByRole("link", { name: /\(optional\)$/ }).first().isVisible(), "a link to a skipped page says so");
         await go(page, "ch06-consensus/6.1-leases.html");
         assert.ok(await leases.isVisible() && await page.getByText("A landlady").isVisible());
         await go(page, "review.html");
