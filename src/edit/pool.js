@@ -2,7 +2,7 @@
 // a worker answers "plan", "play" and "judge". `pool.py` does the same in a terminal.
 /* exported PoolWorker, WorkerPool */
 
-/** A worker's reply. One in Python may have a report in the place of `ok`. @typedef {{ ok?: any, error?: string, report?: PythonReport, output?: string }} PoolReply */
+/** A worker's reply. One in Python may have a report in the place of `ok`. @typedef {{ ok?: any, error?: string, report?: PythonReport, output?: string, large?: string }} PoolReply */
 
 class PoolWorker {
     /** @param {Worker} worker @param {unknown} parts its first message @param {(news: any[]) => void} tell */
@@ -66,6 +66,16 @@ class WorkerPool {
             for (;;) {
                 const { worker, reply, index } = await Promise.race(running.values());
                 running.delete(worker);
+                if (reply.large) {
+                    // The code may be correct but costly, so a new worker plays that run with fewer requests.
+                    worker.end({});
+                    const next = (this.workers[this.workers.indexOf(worker)] = this.start());
+                    load(next);
+                    next.ask("plan", planned);
+                    playing.add(next);
+                    running.set(next, next.ask("play", index, reply.large).then((reply) => ({ worker: next, reply, index })));
+                    continue;
+                }
                 if (index !== undefined) replies[index] = reply;
                 while (played.length in replies) {
                     const next = replies[played.length];

@@ -8,6 +8,7 @@ pub use crate::report::single_run::{first_broken, kept};
 pub use crate::report::steps::{passed, result};
 pub use crate::report::text::capitalised;
 pub use crate::solution::guard::{is_in_a_run, raise};
+pub use crate::solution::limits::is_large;
 pub use crate::solution::lines::{Origin, note_origins, wants_origins};
 pub use crate::trials::watched::watched_as;
 pub use crate::verdict::charges::{why, why_step_fails};

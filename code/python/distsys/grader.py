@@ -66,17 +66,21 @@ class Grader:
             return self.stopped(mistake)
 
     def stopped(self, mistake: BaseException) -> dict[str, Any]:
-        """Returns the reply about a mistake after which this worker can answer nothing else."""
-        report = of_mistake(mistake, self.session.handlers.call() if hasattr(self, "session") else "")
-        return {"error": report.verdict, "report": asdict(report)}
+        """Returns the reply about a mistake after which this worker can answer nothing else.
+
+        In a large run, the cause may be only the cost of correct code. A new worker must then `play` with the reply's "large".
+        """
+        session = getattr(self, "session", None)
+        report = of_mistake(mistake, session.handlers.call() if session else "")
+        return {"error": report.verdict, "report": asdict(report), "large": session and session.large}
 
     def plan(self, thorough: bool) -> Any:
         """Prepares a grading, as `tasks.rs` describes. For the marks of a class, it goes on after a step that fails."""
         return self.session.ask({"Plan": {"thorough": thorough, "all_steps": "NOTEBOOK_MARKS" in os.environ}})
 
-    def play(self, index: int) -> Any:
-        """Plays one task of the plan."""
-        return {**self.session.ask({"Play": index}), "lines": reach.take(), "breakpoint": self.has_breakpoint}
+    def play(self, index: int, large: str | None = None) -> Any:
+        """Plays one task of the plan, or a smaller version of its `large` run, which has stopped another worker."""
+        return {**self.session.ask({"Play": [index, large]}), "lines": reach.take(), "breakpoint": self.has_breakpoint}
 
     def judge(self, played: list[Any]) -> Any:
         """Returns the `Report` on the results of the first tasks, or None if it needs more of them."""

@@ -76,6 +76,12 @@ class Pool:
         self.workers.append(_Process(self.program, self.tell))
         return self.workers[-1]
 
+    def _replace(self, worker: _Process) -> _Process:
+        worker.process.kill()
+        worker.process.communicate()
+        self.workers.remove(worker)
+        return self._start()
+
     def close(self) -> None:
         """Ends all workers, whatever they are doing."""
         for worker in self.workers:
@@ -111,6 +117,11 @@ class Pool:
                 running[self.threads.submit(worker.ask, "play", index)] = worker, index
             future = next(as_completed(running))
             worker, index = running.pop(future)
+            if large := future.result().get("large"):
+                worker = self._replace(worker)
+                running[self.threads.submit(_play_smaller, worker, thorough, index, large)] = worker, index
+                is_usable = False
+                continue
             replies[index], is_usable = future.result(), "ok" in future.result()
             while len(played) in replies:
                 played.append(_result(replies.pop(len(played))))
@@ -120,6 +131,12 @@ class Pool:
                         return Report(**report)
             begin = max((end for end in ends if end <= len(played)), default=0)
             self.tell(["progress", len(played) - begin, min(end for end in ends if end > begin) - begin])
+
+
+def _play_smaller(worker: _Process, thorough: bool, index: int, large: str) -> Any:
+    """Lets a new worker take over a task whose large run has stopped another."""
+    worker.ask("plan", thorough)
+    return worker.ask("play", index, large)
 
 
 def _result(reply: Any) -> Any:

@@ -44,6 +44,8 @@ class Session:
         self.answer: Any = None
         #: What has ended the grading. The instance cannot be used after that.
         self.ending: BaseException | None = None
+        #: The run that is being played, as JSON, if it is large.
+        self.large: str | None = None
         #: The level up to which the reader's own code has disabled logging.
         self.unlogged = logging.root.manager.disable
 
@@ -74,6 +76,8 @@ class Session:
                 self.answer = answer
             case ["busy", is_new, requests]:
                 self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
+            case ["large", run]:
+                self.large = run
             case ["moment", time, is_listed, is_marked]:
                 self.handlers.moment = time, is_listed, is_marked, len(self.handlers.journal)
                 logging.disable(self.unlogged)
@@ -84,6 +88,7 @@ class Session:
     def ask(self, question: object) -> Any:
         """Returns the answer to a `Question` of `lib.rs`. Raises `Fatal` or `Refused` if there is none."""
         self.question, self.handlers.moment, self.handlers.journal = question, None, []
+        self.large = None
         # A log file would otherwise get the lines of all runs.
         logging.disable()
         if self.ending or not self.enter():

@@ -14,6 +14,8 @@ INTERVAL = 0.1
 LOOKS, SECONDS = 5, 1.0
 #: The processor time for a run with fewer than 50 requests. As in `limits.rs`, it grows with the square of the requests.
 SECONDS_FOR_A_RUN = 10
+#: The most that any run gets. A large run that needs more is played with fewer requests.
+MOST_SECONDS = 60
 
 
 class Watchdog:
@@ -51,7 +53,7 @@ class Watchdog:
         # A long gap is a pause of the whole machine.
         self.run_seconds = 0 if is_new else self.run_seconds + min(now - self.last_report, SECONDS_FOR_A_RUN / 3)
         self.last_report = now
-        if self.run_seconds > SECONDS_FOR_A_RUN * (1 + requests // 50) ** 2:
+        if self.run_seconds > min(SECONDS_FOR_A_RUN * (1 + requests // 50) ** 2, MOST_SECONDS):
             raise endless_run("does not come to an end", line)
 
 

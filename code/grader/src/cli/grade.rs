@@ -64,7 +64,7 @@ fn steps(
         super::marks::note(done);
         running.set(done.step + 1);
     };
-    let mut player = WithProgress { pool, template, step: &running };
+    let mut player = WithProgress { pool, scenario, template, step: &running };
     let grade = judge::grade_steps(
         template,
         scenario,
@@ -119,6 +119,7 @@ fn effort() -> Result<Option<Effort>, lexopt::Error> {
 /// A player that shows which step is running, and how many of its runs are done.
 struct WithProgress<'a> {
     pool: &'a mut Pool,
+    scenario: &'a Scenario,
     template: &'a Template,
     /// The index of the step that is running.
     step: &'a Cell<usize>,
@@ -129,7 +130,7 @@ impl Player for WithProgress<'_> {
         let step = self.step.get().min(self.template.steps.len() - 1);
         let label = format!("{}. {}", step + 1, self.template.steps[step].name);
         let progress = Progress::new(&label, tasks.len() as u64);
-        self.pool.play(tasks, &|answer| {
+        self.pool.grade(self.scenario, &tasks, &|answer| {
             progress.advance();
             enough(answer)
         })

@@ -4,7 +4,8 @@ use super::output::{self, Progress, Tried, Verdict};
 use super::{Runner, shown};
 use crate::trials::plan::Effort;
 use crate::verdict::charges::judged;
-use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps};
+use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps, played_smaller};
+use crate::verdict::known::{SMALLER, noted};
 use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::Scenario;
 use std::cell::RefCell;
@@ -32,7 +33,7 @@ pub(super) fn verdict(
     template: &'static Template,
 ) -> Result<Verdict, String> {
     let results = RefCell::new(Results { template, steps: BTreeMap::new() });
-    let mut player = Reporting { runner, results: &results };
+    let mut player = Reporting { runner, results: &results, smaller: 0 };
     let mut on_step =
         |result: &StepResult| _ = results.borrow_mut().steps.insert(result.step, result.clone());
     let grade = grade_steps(
@@ -43,7 +44,7 @@ pub(super) fn verdict(
         &mut player,
         &mut on_step,
     )?;
-    let results = results.borrow();
+    let (smaller, results) = (player.smaller, results.borrow());
     let steps = results.as_steps(None);
     let mut verdict = match &grade.failure {
         Some(Failure { run, why, .. }) => shown::failed(runner, scenario, (run, why), &steps)?,
@@ -52,6 +53,7 @@ pub(super) fn verdict(
             None => passed(runner, scenario, template, (&grade, &steps)),
         },
     };
+    verdict.remarks.extend(played_smaller(smaller).filter(|_| grade.failure.is_none()));
     verdict.steps = steps;
     verdict.tried = results.tried();
     Ok(verdict)
@@ -107,6 +109,8 @@ impl Results {
 struct Reporting<'a> {
     runner: &'a mut dyn Runner,
     results: &'a RefCell<Results>,
+    /// The number of large runs that were played with fewer requests.
+    smaller: usize,
 }
 
 impl Player for Reporting<'_> {
@@ -123,12 +127,14 @@ impl Player for Reporting<'_> {
         };
         report(0);
         let answered = AtomicUsize::new(1);
-        self.runner.play(tasks, &|answer| {
+        let answers = self.runner.play(tasks, &|answer| {
             let done = answered.fetch_add(1, Ordering::Relaxed);
             if done.is_multiple_of(count.div_ceil(REPORTS)) {
                 report(done);
             }
             enough(answer)
-        })
+        });
+        self.smaller += noted(&answers, SMALLER);
+        answers
     }
 }

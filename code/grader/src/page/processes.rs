@@ -32,7 +32,8 @@ pub fn judge_beside(
     let all = scenarios.iter().map(|make| make()).enumerate();
     let verdict = combined(all.filter(|(_, it)| chosen.contains(&it.name)).map(|(index, it)| {
         let pool = Pool::with_argument(&index.to_string());
-        verdict(&watched(it), &mut Processes { index, pool, compares: original.is_some() })
+        let (scenario, compares) = (&watched(it), original.is_some());
+        verdict(scenario, &mut Processes { index, scenario, pool, compares })
     }));
     output::say("verdict", &verdict);
     if verdict.outcome == Outcome::Holds { ExitCode::SUCCESS } else { ExitCode::FAILURE }
@@ -49,19 +50,20 @@ fn play_a_role(scenario: &Scenario, original: Original) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-struct Processes {
+struct Processes<'a> {
     index: usize,
+    scenario: &'a Scenario,
     pool: Pool,
     compares: bool,
 }
 
-impl Player for Processes {
+impl Player for Processes<'_> {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
-        self.pool.play(tasks, enough)
+        self.pool.grade(self.scenario, &tasks, enough)
     }
 }
 
-impl Runner for Processes {
+impl Runner for Processes<'_> {
     fn index(&self) -> usize {
         self.index
     }

@@ -4,6 +4,8 @@ use super::output::{self, Progress, Tried, Verdict};
 use super::{Runner, shown};
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::charges::why;
+use crate::verdict::judge::played_smaller;
+use crate::verdict::known::{SMALLER, noted};
 use crate::verdict::task::{Answer, Task};
 use crate::workers::execute::NO_PROJECT;
 use crate::workers::tasks::Tasks;
@@ -46,7 +48,9 @@ pub(super) fn verdict(runner: &mut dyn Runner, scenario: &Scenario) -> Result<Ve
     for answer in &answers {
         let Some(why) = why(answer, &judged) else { continue };
         let run = match answer {
-            Answer::Found(Some((run, _)), _) | Answer::Died(_, Some(run)) => run,
+            Answer::Found(Some((run, _)), _)
+            | Answer::Died(_, Some(run))
+            | Answer::Steered { run, .. } => run,
             _ => &first,
         };
         return shown::failed(runner, scenario, (run, &why), &[]);
@@ -57,6 +61,7 @@ pub(super) fn verdict(runner: &mut dyn Runner, scenario: &Scenario) -> Result<Ve
             verdict.tried.push(Tried { count, about: method.about() });
         }
     }
+    verdict.remarks.extend(played_smaller(noted(&answers, SMALLER)));
     Ok(verdict)
 }
 

@@ -8,6 +8,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// worked solution needs.
 pub(crate) const SECONDS: u64 = 5;
 const REQUESTS: u64 = 50;
+/// The most that any run gets. A large run that needs more is played with fewer requests.
+const MOST_SECONDS: u64 = 60;
 /// Seconds of CPU time for making a run smaller. If they are not enough, the run stays as it is.
 pub(crate) const SECONDS_TO_SHRINK: u64 = 60;
 
@@ -16,9 +18,18 @@ pub(crate) const SECONDS_TO_SHRINK: u64 = 60;
 /// A node's work for a request can grow with the number of earlier requests, so the limit grows
 /// with the square of the number of requests.
 pub(crate) fn seconds_for(scenario: &Scenario, run: &Run) -> u64 {
-    let requests = scenario.requests_of(run).map_or(0, u64::from);
-    let asked = requests.saturating_sub(run.script.without.len() as u64);
-    SECONDS * (1 + asked / REQUESTS).pow(2)
+    (SECONDS * (1 + requests(scenario, run) / REQUESTS).pow(2)).min(MOST_SECONDS)
+}
+
+/// Returns whether a run has so many requests that correct nodes may meet a limit in it.
+pub fn is_large(scenario: &Scenario, run: &Run) -> bool {
+    requests(scenario, run) >= REQUESTS
+}
+
+/// Returns the number of requests that a run makes.
+pub(crate) fn requests(scenario: &Scenario, run: &Run) -> u64 {
+    let all = scenario.requests_of(run).map_or(0, u64::from);
+    all.saturating_sub(run.script.without.len() as u64)
 }
 
 /// The seconds of CPU time that each new run gets; 0 if all runs share one limit.

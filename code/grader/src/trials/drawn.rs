@@ -1,6 +1,7 @@
 //! The runs of the fault generator. Like a script, it plays the nodes to make a run, so its classes count as situations.
 
 use super::{Situation, Trials};
+use crate::solution::limits::is_large;
 use distsys::scenarios::{Run, Scenario};
 use distsys::search::{LARGE, Rule, adversarial_workload, drawn_workload, with_drawn_faults};
 use distsys::sim::Allowed;
@@ -113,7 +114,7 @@ impl Trials {
         if let Some(rule) = self.rule(situation) {
             let allow = |run: &Run| self.allowed(scenario, run, class);
             return rule.run((scenario, &hunts), number, &allow, &mut |run| {
-                if is_aloud {
+                if is_aloud || is_large(scenario, run) {
                     on_run(run);
                 }
             });

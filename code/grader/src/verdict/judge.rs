@@ -1,7 +1,8 @@
 //! Judges the steps one after the other.
 
 use super::charges::{Why, is_liveness, judged, owned, why, why_step_fails};
-use super::known::Known;
+use super::earliest::UNDECIDED;
+use super::known::{Known, SMALLER, noted};
 use super::searches::{InVain, search, vary};
 use super::task::{Answer, Player, Task};
 use crate::solution::guard::NO_PANIC;
@@ -141,6 +142,18 @@ pub fn grade_steps(
     Ok(Grade { failure, situations: grading.known.situations(&grading.plan), ..grading.grade })
 }
 
+/// Returns the remark that this many large runs were played with fewer requests, if any were.
+pub(crate) fn played_smaller(runs: usize) -> Option<String> {
+    let subject = match runs {
+        0 => return None,
+        1 => "One large run was".to_owned(),
+        _ => format!("{runs} large runs were"),
+    };
+    Some(format!(
+        "{subject} played with fewer requests, because your nodes exceeded a limit of time or size."
+    ))
+}
+
 struct Grading<'a> {
     template: &'a Template,
     scenario: &'a Scenario,
@@ -172,7 +185,7 @@ impl Grading<'_> {
             self.known.answers(class).any(|it| why(it, &owned).is_some_and(|it| counts(&it)));
         let doubt = if is_masked {
             Some("a run breaks a guarantee of another step first")
-        } else if 2 * self.known.undecided(class) > runs {
+        } else if 2 * noted(self.known.answers(class), UNDECIDED) > runs {
             Some("a check has used up its budget in most runs")
         } else {
             None
@@ -283,11 +296,12 @@ impl Grading<'_> {
                 remarks.push(format!("not reached: {}", situation.name));
             }
         }
-        if let runs @ 1.. = self.known.undecided(class) {
+        if let runs @ 1.. = noted(self.known.answers(class), UNDECIDED) {
             remarks.push(format!(
                 "{runs} of these runs show nothing, because a check has used up its budget"
             ));
         }
+        remarks.extend(played_smaller(noted(self.known.answers(class), SMALLER)));
         self.grade.undecided.extend(undecided.is_some().then_some(step));
         let untried = Vec::from_iter(undecided);
         (self.on_step)(&StepResult { step, runs, is_passed: true, untried, remarks });

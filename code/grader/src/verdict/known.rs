@@ -1,13 +1,22 @@
 //! Plays the planned runs of a class, and remembers their answers.
 
 use super::charges::{Why, why};
-use super::earliest::UNDECIDED;
 use super::task::{Answer, Player, Task};
 use crate::trials::Situation;
 use crate::trials::plan::Plan;
 use distsys::scenarios::Run;
 use std::collections::BTreeMap;
 use templates::{Runs, Template};
+
+/// Stands among the broken guarantees of a large run that was played with fewer requests. No step judges it, so it fails
+/// none.
+pub(crate) const SMALLER: &str = "run::smaller";
+
+/// Returns the number of answers that have this note among their broken guarantees.
+pub(crate) fn noted<'a>(answers: impl IntoIterator<Item = &'a Answer>, note: &str) -> usize {
+    let note = [note.to_owned()];
+    answers.into_iter().filter(|it| matches!(why(it, &note), Some(Why::Broken(_)))).count()
+}
 
 /// The answers so far, so that no run is repeated for a second step.
 pub(super) struct Known {
@@ -72,12 +81,6 @@ impl Known {
     /// Returns the answers to the runs of a class that have been played.
     pub(super) fn answers(&self, class: Runs) -> impl Iterator<Item = &Answer> {
         self.tasks.iter().filter(move |it| it.0 == class).flat_map(|it| &it.2)
-    }
-
-    /// Returns the number of those runs in which a check has used up its budget.
-    pub(super) fn undecided(&self, class: Runs) -> usize {
-        let undecided = [UNDECIDED.to_owned()];
-        self.answers(class).filter(|it| matches!(why(it, &undecided), Some(Why::Broken(_)))).count()
     }
 
     /// Returns the situations that have been tried, each with whether a run reached it.

@@ -3,6 +3,6 @@
 pub(crate) mod charges;
 pub(crate) mod earliest;
 pub(crate) mod judge;
-mod known;
+pub(crate) mod known;
 mod searches;
 pub(crate) mod task;

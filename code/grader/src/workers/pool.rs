@@ -3,6 +3,7 @@
 //! replaces it.
 
 use super::execute::carry_out_within_limits;
+use super::large;
 use super::player::share;
 use crate::solution::{guard, limits};
 use crate::trials::{Trials, drawn::ALOUD};
@@ -66,6 +67,19 @@ impl Pool {
         pool
     }
 
+    /// Plays the tasks of a grading of this scenario. Unlike [`Player::play`], it makes a [`large`] run smaller if need be.
+    pub(crate) fn grade(
+        &mut self,
+        scenario: &Scenario,
+        tasks: &[Task],
+        enough: &(dyn Fn(&Answer) -> bool + Sync),
+    ) -> Vec<Answer> {
+        let answer = |worker: &mut Worker, task: &Task| {
+            large::answer(scenario, task, |task| worker.ask_confirmed(task))
+        };
+        share(&mut self.workers, answer, tasks, enough)
+    }
+
     /// Returns the answer to one task.
     pub(crate) fn ask(&mut self, task: &Task) -> Answer {
         self.workers[0].ask(task, &mut |_| {})
@@ -83,10 +97,7 @@ pub(crate) fn follow(task: &Task, prints_output: bool) -> (Answer, Vec<Answer>) 
 
 impl Player for Pool {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
-        let answer = |worker: &mut Worker, task: &Task| {
-            confirmed(task, |task| worker.ask(task, &mut |_| {}))
-        };
-        share(&mut self.workers, answer, &tasks, enough)
+        share(&mut self.workers, Worker::ask_confirmed, &tasks, enough)
     }
 }
 
@@ -135,6 +146,11 @@ struct Process {
 }
 
 impl Worker {
+    /// Returns the answer to a task. A death must be [`confirmed`].
+    fn ask_confirmed(&mut self, task: &Task) -> Answer {
+        confirmed(task, |task| self.ask(task, &mut |_| {}))
+    }
+
     fn ask(&mut self, task: &Task, on_progress: &mut dyn FnMut(Answer)) -> Answer {
         let start = || Process::start(false, self.argument.as_deref());
         let mut process = match self.process.take().map_or_else(start, Ok) {

@@ -3,6 +3,7 @@
 //! Such an instance cannot wait for the others. But the tasks do not depend on the nodes, so any instance can list them and
 //! play one, and any can repeat the grading with the answers that have arrived.
 
+use super::large;
 use crate::trials::plan::Effort;
 use crate::verdict::charges::{judged, why};
 use crate::verdict::judge::{Steps, grade_steps};
@@ -87,15 +88,15 @@ impl Tasks {
         self.all.len()
     }
 
-    /// Lets `ask` answer the task with this index.
+    /// Lets `ask` answer the task with this index, and smaller ones if its run is too [`large`].
     pub fn play(
         &self,
         index: usize,
         scenario: &Scenario,
-        ask: impl FnOnce(&Task) -> Answer,
+        ask: impl FnMut(&Task) -> Answer,
     ) -> Result<Played, String> {
         let stage = self.stages.iter().find(|it| index < it.end).ok_or("there is no such task")?;
-        let mut answer = ask(&self.all[index]);
+        let mut answer = large::answer(scenario, &self.all[index], ask);
         let failed = stage.judged.iter().position(|judged| why(&answer, judged).is_some());
         if let (Answer::Steered { run, .. }, None) = (&mut answer, failed) {
             // A script's run is large, and is read only if it fails.

@@ -34,7 +34,20 @@ impl Nodes {
     }
 
     pub(crate) fn ask(&self, task: &Task) -> Answer {
-        let answer = || carry_out(&self.0, task.clone(), &mut |_| {});
+        self.ask_noting(task, &mut |_| {})
+    }
+
+    /// Does the same, and passes the runs that the task reports to `on_run` before they are played.
+    pub(crate) fn ask_noting(&self, task: &Task, on_run: &mut dyn FnMut(&Run)) -> Answer {
+        if let Task::Play { run, .. } = task {
+            on_run(run);
+        }
+        let mut on_progress = |answer| {
+            if let Answer::Trying(run) = answer {
+                on_run(&run);
+            }
+        };
+        let mut answer = || carry_out(&self.0, task.clone(), &mut on_progress);
         match task {
             // With cached reactions, every node would seem deterministic.
             Task::Play { twice: true, .. } => uncached(answer),

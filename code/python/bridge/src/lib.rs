@@ -22,8 +22,8 @@ use serde_json::Value;
 enum Question {
     /// Lists the tasks of a grading. It must come before the next two.
     Plan { thorough: bool, all_steps: bool },
-    /// Plays the task with this index.
-    Play(usize),
+    /// Plays the task with this index. If an earlier worker has been stopped in one of its large runs, that follows as JSON.
+    Play(usize, Option<String>),
     /// Judges the answers to the first tasks.
     Judge(Vec<String>),
     /// Plays the run of an earlier failure.
@@ -58,7 +58,7 @@ fn answer(project: Project, question: Question) -> Result<Value, String> {
             let effort = if thorough { Effort::Thorough } else { Effort::Usual };
             tasks::plan(project, effort, if all_steps { Steps::All } else { Steps::UntilFailure })
         }
-        Question::Play(index) => tasks::play(index),
+        Question::Play(index, fatal) => tasks::play(index, fatal.as_deref().map(read).transpose()?),
         Question::Judge(answers) => tasks::judge(project, &answers),
         Question::Retry { step, guarantee, run } => {
             grading::retry(project, step, &guarantee, read(&run)?)

@@ -3,8 +3,9 @@
 use crate::grading::{self, Nodes};
 use crate::host;
 use crate::projects::Project;
-use grader::Effort;
-use grader::foreign::{StepResult, Steps, Tasks, grade_steps, result};
+use distsys::scenarios::{Run, Scenario};
+use grader::foreign::{StepResult, Steps, Tasks, grade_steps, is_large, result};
+use grader::{Answer, Effort, Task};
 use serde_json::{Value, json};
 use std::cell::{Cell, RefCell};
 
@@ -29,14 +30,31 @@ pub(crate) fn plan(project: Project, effort: Effort, steps: Steps) -> Result<Val
     Ok(plan)
 }
 
-/// Plays a task. Returns its answer, and whether that may end the grading.
-pub(crate) fn play(index: usize) -> Result<Value, String> {
+/// Plays a task, or goes on after the run that was `fatal` to an earlier worker. Returns its answer, and whether that may
+/// end the grading.
+pub(crate) fn play(index: usize, mut fatal: Option<Run>) -> Result<Value, String> {
     PLANNED.with_borrow(|planned| {
         let Planned { nodes, tasks, steps, .. } = planned.as_ref().ok_or("nothing is planned")?;
-        let mut played = tasks.play(index, &nodes.0, |task| nodes.ask(task))?;
+        let mut played = tasks.play(index, &nodes.0, |task| match fatal.take() {
+            Some(run) => Answer::Died(String::new(), Some(run)),
+            None => nodes.ask_noting(task, &mut announcer(&nodes.0, task)),
+        })?;
         played.fails &= *steps == Steps::UntilFailure;
         Ok(json!(played))
     })
+}
+
+/// Returns a function that tells the host whether the run that begins is large. A limit that is met in such a run does not
+/// end the grading.
+fn announcer<'a>(scenario: &'a Scenario, task: &'a Task) -> impl FnMut(&Run) + 'a {
+    let mut was_large = false;
+    move |run| {
+        let is_large =
+            matches!(task, Task::Play { .. } | Task::Steer { .. }) && is_large(scenario, run);
+        if std::mem::replace(&mut was_large, is_large) || is_large {
+            host::tell(&("large", serde_json::to_string(run).ok().filter(|_| is_large)));
+        }
+    }
 }
 
 /// Judges the answers to the first tasks, and tells the host about each step that they decide. Returns the result of
