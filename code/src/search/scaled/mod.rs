@@ -5,6 +5,7 @@
 
 mod clocks;
 mod draft;
+mod echoes;
 mod losses;
 mod probe;
 mod sizes;
@@ -82,7 +83,7 @@ impl Rule {
             Rule::FastClocks => Ok(clocks::fast(Draft::new(&source, &source.any(), on_run)?)),
             Rule::Absence => timers::absence(Draft::new(&source, &source.any(), on_run)?),
             Rule::Backlog(size) => sizes::backlog(&source, size, on_run),
-            Rule::Echoes => timers::echoes(Draft::new(&source, &source.any(), on_run)?),
+            Rule::Echoes => echoes::echoes(Draft::new(&source, &source.any(), on_run)?),
             Rule::Losses => losses::run(&source, on_run),
         }
     }

@@ -5,14 +5,12 @@ use super::probe::{MOMENT, Packet, Probe, Timer, by_kind};
 use contract::layer::{MILLIS, NodeId, SECONDS, Time};
 use scenarios::Run;
 use simulator::Fault::{Pause, Resume};
-use std::collections::BTreeSet;
 
 /// The least time that a run skips. Code that compares readings of its clock sets no timer that would tell how long it waits.
 const LEAP: Time = 3_660 * SECONDS;
 const ROUND_TRIP: Time = 40 * MILLIS;
-/// The greatest number of packets that are held up together, and of those that arrive again.
+/// The greatest number of packets that are held up together.
 const MOST_HELD: usize = 30;
-const MOST_ECHOES: usize = 80;
 
 /// Lets one or two timers each meet a request, late packets, or both.
 pub(super) fn deadlines(mut draft: Draft) -> Result<Run, String> {
@@ -74,7 +72,7 @@ fn skip(draft: &mut Draft, span: (Time, Time)) {
 }
 
 /// Lets every timer expire from this time on, and also those that the nodes then set. Returns when the nodes have settled.
-fn outlast_timers(draft: &mut Draft, probe: &Probe, mut now: Time) -> Time {
+pub(super) fn outlast_timers(draft: &mut Draft, probe: &Probe, mut now: Time) -> Time {
     let leap = (probe.longest_timer() + SECONDS).max(LEAP);
     for _ in 0..2 {
         skip(draft, (now, now + leap));
@@ -148,55 +146,4 @@ fn interrupt_return(
         draft.deliver(id, sent, &[at + 1]);
     }
     Ok(())
-}
-
-/// Restarts nodes between some requests. In the end, each packet that was sent arrives once more.
-pub(super) fn echoes(mut draft: Draft) -> Result<Run, String> {
-    let settling = draft.probe(draft.end() + MOMENT)?.settling_time();
-    let mut breaks = draft.breaks();
-    breaks.pop();
-    let chosen: BTreeSet<_> = (0..3).filter_map(|_| draft.rng.pick(&breaks)).collect();
-    let mut echo = None;
-    for (index, is_last) in chosen.iter().map(|&it| (it, Some(&it) == chosen.last())) {
-        let at = draft.time_before(index) + settling;
-        // The last requests show whether the old packets have left anything behind.
-        if is_last && draft.rng.one_in(3) {
-            echo = Some((index, at));
-            break;
-        }
-        let all = if draft.rng.one_in(3) {
-            draft.nodes.clone()
-        } else {
-            vec![draft.requests[index].node]
-        };
-        for node in all {
-            draft.restart(node, (at, at + MILLIS));
-        }
-        draft.postpone(index, at + 2 * MILLIS);
-    }
-    let (rest, mut now) = echo.unwrap_or((draft.requests.len(), draft.end() + settling));
-    draft.postpone(rest, now + 1);
-    let probe = draft.probe(now)?;
-    if draft.allowed.pauses && draft.rng.one_in(2) {
-        now = outlast_timers(&mut draft, &probe, now);
-    }
-    repeat_packets(&mut draft, &probe, now);
-    draft.postpone(rest, now + 3 * settling.max(MOMENT));
-    Ok(draft.run)
-}
-
-/// Lets the different packets of a probe arrive again from this time on, in their first order.
-fn repeat_packets(draft: &mut Draft, probe: &Probe, from: Time) {
-    let mut seen = BTreeSet::new();
-    let is_new =
-        |it: &Packet| it.arrived.is_some() && seen.insert((it.id.from, it.id.to, it.content));
-    let mut kinds = by_kind(probe.packets.iter().copied().filter(is_new), |packet| packet.shape);
-    // Heartbeats that differ in a number must not crowd out the others.
-    let share = MOST_ECHOES / kinds.len().max(1) + 1;
-    kinds.iter_mut().for_each(|packets| packets.truncate(share));
-    let mut packets = kinds.concat();
-    packets.sort_by_key(|packet| (packet.sent, packet.id));
-    for (place, Packet { id, sent, arrived, .. }) in (1..).zip(packets) {
-        draft.deliver(id, sent, &[arrived.unwrap_or(sent), from + place * MILLIS]);
-    }
 }
