@@ -41,7 +41,7 @@ pub use par::search_in_parallel;
 pub use plan::{Budget, Method, Search, short_runs};
 pub use rounds::Rounds;
 #[doc(hidden)]
-pub use scaled::{LARGE, Rule};
+pub use scaled::{LARGE, MODERATE, Rule};
 pub use smallest::{Smallest, shrink, shrink_beside, smallest};
 pub use sweep::Sweep;
 pub use systematic::{Change, RunChange, Systematic, Variation, Variations, crash_points};

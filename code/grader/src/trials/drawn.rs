@@ -3,7 +3,9 @@
 use super::{Situation, Trials};
 use crate::solution::limits::is_large;
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::{LARGE, Rule, adversarial_workload, drawn_workload, with_drawn_faults};
+use distsys::search::{
+    LARGE, MODERATE, Rule, adversarial_workload, drawn_workload, with_drawn_faults,
+};
 use distsys::sim::Allowed;
 use templates::{Runs, Template};
 
@@ -22,7 +24,7 @@ static ADVERSARIAL: [Situation; 3] = [
 ];
 
 /// The runs that take their scale from the program, each with its rule.
-static SCALED: [(Situation, Rule); 7] = [
+static SCALED: [(Situation, Rule); 13] = [
     (drawn("clocks that are fast and ahead", Runs::Lossy, 1), Rule::FastClocks),
     (drawn("requests that collide", Runs::Lossy, 1), Rule::Collisions),
     (drawn("requests and packets that come as a timer is due", Runs::Cut, 1), Rule::Deadlines),
@@ -30,6 +32,12 @@ static SCALED: [(Situation, Rule); 7] = [
     (drawn("a node that falls far behind", Runs::Cut, 1), Rule::Backlog(LARGE)),
     (drawn("old packets long after restarts", Runs::Crashes, 1), Rule::Echoes),
     (drawn("each set of nodes that stays down", Runs::Crashes, 1), Rule::Losses),
+    (drawn("a clock that goes back across a restart", Runs::Crashes, 1), Rule::Rewind),
+    (drawn("old packets after two restarts in a row", Runs::Crashes, 1), Rule::Relapse),
+    (drawn("old packets after hundreds of operations", Runs::Lossy, 1), Rule::Oblivion(MODERATE)),
+    (drawn("a timer in each phase of an operation", Runs::Cut, 1), Rule::Phases),
+    (drawn("a late timer after a change of leader", Runs::Crashes, 1), Rule::Succession),
+    (drawn("a value that is written again", Runs::Cut, 1), Rule::Rewrites),
 ];
 
 /// The bit in the number of a drawn run that has it reported after each decision, which takes longer than the run. A
@@ -73,7 +81,7 @@ impl Trials {
     ) -> u64 {
         let allowed = self.allowed(scenario, &Run::new(scenario, 0), situation.class);
         match self.rule(situation) {
-            Some(rule @ Rule::Backlog(_)) => rule.runs(scenario, allowed),
+            Some(rule @ (Rule::Backlog(_) | Rule::Oblivion(_))) => rule.runs(scenario, allowed),
             Some(rule) => self.scaled * rule.runs(scenario, allowed) / 100,
             None if situation.is_adversarial() => {
                 self.adversarial * situation.runs * template.seeds / 2
@@ -85,6 +93,7 @@ impl Trials {
     fn rule(&self, situation: &Situation) -> Option<Rule> {
         match situation.rule()? {
             Rule::Backlog(_) => Some(Rule::Backlog(self.backlog)),
+            Rule::Oblivion(size) => Some(Rule::Oblivion(size.min(self.backlog))),
             rule => Some(rule),
         }
     }

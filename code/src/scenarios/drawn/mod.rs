@@ -15,7 +15,10 @@ pub use data::*;
 pub use machines::*;
 pub use messages::*;
 #[doc(hidden)]
-pub use sized::{BACKLOG, COLLISIONS, REPEATS, TIES, has_backlog, has_collisions, lagging};
+pub use sized::{
+    BACKLOG, BETWEEN_REWRITES, COLLISIONS, REPEATS, REWRITES, TIES, has_backlog, has_collisions,
+    has_rewrites, has_series, lagging,
+};
 
 use contract::layer::{MICROS, MILLIS, NodeId, Time};
 use contract::random::{Purpose, below, draws};

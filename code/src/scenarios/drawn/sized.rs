@@ -15,12 +15,16 @@ use contract::service::{
 };
 use simulator::erased::Erased;
 
-/// The parameter that replaces a drawn workload by one with [`REPEATS`] or [`TIES`].
+/// The parameter that replaces a drawn workload by one with [`REPEATS`], [`TIES`] or [`REWRITES`].
 pub const COLLISIONS: &str = "collisions";
 /// A key gets a value, another one, and the first again.
 pub const REPEATS: u64 = 1;
 /// All nodes write the same keys at the same instant.
 pub const TIES: u64 = 2;
+/// A key gets a value, another one, and the first again, in quick succession. Reads follow, or another node's write.
+pub const REWRITES: u64 = 3;
+/// The time between two requests of [`REWRITES`].
+pub const BETWEEN_REWRITES: Time = 6 * MILLIS;
 
 /// The parameter that replaces a drawn workload by this many requests to A.
 pub const BACKLOG: &str = "backlog";
@@ -37,7 +41,17 @@ pub fn has_collisions(scenario: &Scenario) -> bool {
     scenario.has_drawn_workload() && collisions(scenario, (1, 0), REPEATS).is_some()
 }
 
+/// Returns whether that parameter may be [`REWRITES`].
+pub fn has_rewrites(scenario: &Scenario) -> bool {
+    scenario.has_drawn_workload() && rewrites(scenario, (1, 0)).is_some()
+}
+
 /// Returns whether the runs of a scenario may have the parameter [`BACKLOG`].
+pub fn has_series(scenario: &Scenario) -> bool {
+    series(scenario, 1, 0).is_some()
+}
+
+/// Returns whether the nodes can go on with those requests while one of them is away. Transactions would only abort.
 pub fn has_backlog(scenario: &Scenario) -> bool {
     backlog(scenario, 1, 0).is_some()
 }
@@ -51,7 +65,8 @@ pub(crate) fn workload(
     let workload = match (parameters.get(COLLISIONS), parameters.get(BACKLOG)) {
         (0, 0) => return None,
         (kind @ (REPEATS | TIES), 0) => collisions(scenario, (nodes, seed), kind),
-        (0, size @ ..=MOST_REQUESTS) => backlog(scenario, nodes, size),
+        (REWRITES, 0) => rewrites(scenario, (nodes, seed)),
+        (0, size @ ..=MOST_REQUESTS) => series(scenario, nodes, size),
         _ => None,
     };
     let name = scenario.name;
@@ -115,6 +130,48 @@ fn conflicts(nodes: u32, draws: &mut Draws) -> Requests<CommitRequest> {
         let (tx, client) = (Transaction(number), NodeId(below(draws, nodes.into()) as u32));
         requests.push((at, client, CommitRequest::Begin(tx, work)));
         requests.push((at + WORK, client, CommitRequest::Commit(tx)));
+    }
+    requests.sort_by_key(|(at, ..)| *at);
+    requests
+}
+
+fn rewrites(scenario: &Scenario, (nodes, seed): (u32, u64)) -> Option<Workload<Erased>> {
+    let draws = &mut draws(seed, Purpose::Workload, 3, 0);
+    let others: Vec<_> = (0..8).map(|_| NodeId(below(draws, nodes.into()) as u32)).collect();
+    let mut writes = vec![(A, 5), (others[0], 7), (A, 5)];
+    writes.extend((below(draws, 2) == 0).then_some((others[1], 9)));
+    let writes = || writes.iter().copied();
+    let store = |(node, value)| (node, StoreRequest::Set { key: 'x', value: Some(value) });
+    let map =
+        |(node, value)| (node, WordRequest::Set { key: "x".into(), value: format!("v{value}") });
+    // Some registers have only one writer.
+    let sets = [5, 7, 5].map(|value| (A, RegisterOp::Set('x', value)));
+    let calls =
+        sets.into_iter().chain(others.iter().map(|&node| (node, RegisterOp::<u64>::Get('x'))));
+    let invoke = |((node, call), client)| (node, Invoke { op: OpId { client, number: 0 }, call });
+    None.or_else(|| fitting(scenario, || in_quick_succession(writes().map(store))))
+        .or_else(|| fitting(scenario, || in_quick_succession(writes().map(map))))
+        .or_else(|| fitting(scenario, || in_quick_succession(calls.zip(1..).map(invoke))))
+}
+
+fn in_quick_succession<R>(requests: impl Iterator<Item = (NodeId, R)>) -> Requests<R> {
+    (1..).zip(requests).map(|(place, (node, it))| (place * BETWEEN_REWRITES, node, it)).collect()
+}
+
+/// Returns this many operations of A.
+fn series(scenario: &Scenario, nodes: u32, size: u64) -> Option<Workload<Erased>> {
+    backlog(scenario, nodes, size).or_else(|| fitting(scenario, || transactions(nodes, size)))
+}
+
+/// Returns this many transactions at A and one other node. A key is used again only when its lock is long released.
+fn transactions(nodes: u32, size: u64) -> Requests<CommitRequest> {
+    let mut requests = Vec::new();
+    for number in 0..size {
+        let writes = vec![Write { key: letter(number % 26), value: number }];
+        let work = [A, lagging(nodes)].into_iter().map(|node| (node, writes.clone())).collect();
+        let (tx, at) = (Transaction(number as u32 + 1), (1 + 10 * number) * MILLIS);
+        requests.push((at, A, CommitRequest::Begin(tx, work)));
+        requests.push((at + WORK, A, CommitRequest::Commit(tx)));
     }
     requests.sort_by_key(|(at, ..)| *at);
     requests

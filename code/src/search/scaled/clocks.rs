@@ -1,6 +1,9 @@
-//! Runs in which timers are as fast as the model allows, while each clock's interval still contains the true time.
+//! Runs in which timers are as fast as the model allows, or a time of day goes back.
 
 use super::draft::Draft;
+use super::probe::MOMENT;
+use super::timers::ROUND_TRIP;
+use contract::layer::{MILLIS, SECONDS, Time};
 use scenarios::Run;
 use simulator::Fault;
 
@@ -31,4 +34,27 @@ pub(super) fn fast(mut draft: Draft) -> Run {
     draft.run
 }
 
+/// Sets the clock of a node back while it restarts. A request follows at once, and the packets that it causes are lost.
+pub(super) fn rewind(mut draft: Draft) -> Result<Run, String> {
+    let settling = draft.probe(draft.end() + MOMENT)?.settling_time();
+    let mut breaks = draft.breaks();
+    breaks.pop();
+    let Some(index) = draft.rng.pick(&breaks) else { return Ok(draft.run) };
+    // A later request would often cover up what has become of this one.
+    if !draft.rng.one_in(4) {
+        draft.keep_requests(index + 1);
+    }
+    let request = draft.requests[index];
+    let at = request.at.max(draft.time_before(index) + settling);
+    let jump = LONGEST_JUMP >> draft.rng.below(8);
+    draft.restart(request.node, (at, at + MILLIS));
+    draft.fault(at + 1, Fault::Step(request.node, -(jump as i64)));
+    draft.postpone(index, at + 2 * MILLIS);
+    if draft.allowed.cuts {
+        draft.cut(&[request.node], &draft.others_than(&[request.node]), (at, at + ROUND_TRIP));
+    }
+    Ok(draft.run)
+}
+
+const LONGEST_JUMP: Time = 3_600 * SECONDS;
 const MILLION: i64 = 1_000_000;

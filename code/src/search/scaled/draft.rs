@@ -8,7 +8,7 @@ use contract::layer::{NodeId, Time, Timing};
 use contract::random::{Purpose, draws};
 use scenarios::{Run, Scenario};
 use simulator::pending::Pending;
-use simulator::{Allowed, EventId, Fate, Fault, Network, PacketId, Synchrony};
+use simulator::{Allowed, Delay, EventId, Fate, Fault, Network, PacketId, Synchrony};
 
 /// Returns whether packets and nodes may be late by any amount.
 pub(super) fn is_unbounded(allowed: Allowed) -> bool {
@@ -57,6 +57,11 @@ impl<'a> Draft<'a> {
         let mut draft = Draft { scenario, allowed, rng, run, nodes, requests, on_run };
         draft.disturb_until(0);
         Ok(draft)
+    }
+
+    /// Lets every packet take exactly this long.
+    pub(super) fn fix_delay(&mut self, delay: Time) {
+        self.run.faults.network.delay = Delay::Uniform(delay, delay);
     }
 
     /// Plays the run so far, up to this time.

@@ -6,11 +6,14 @@
 mod clocks;
 mod draft;
 mod echoes;
+mod interruptions;
 mod losses;
 mod probe;
+mod rewrites;
 mod sizes;
 mod timers;
 
+use contract::layer::Timing;
 use draft::Draft;
 use scenarios::{Run, Scenario, drawn};
 use simulator::Allowed;
@@ -33,36 +36,68 @@ pub enum Rule {
     Echoes,
     /// Each set of nodes stays down for ever.
     Losses,
+    /// A clock goes back across a restart, and the next packets are lost.
+    Rewind,
+    /// A node restarts twice in a row, and then the old packets arrive again.
+    Relapse,
+    /// Old packets arrive again after this many operations.
+    Oblivion(u64),
+    /// A node's own timer expires in each phase of an operation.
+    Phases,
+    /// A timer expires late, after a change of the leader that has caused it.
+    Succession,
+    /// A value is written again after another one, while each request reaches other nodes.
+    Rewrites,
 }
 
 /// A backlog that is just beyond the limits that code usually has.
 pub const LARGE: u64 = 1_030;
 /// The backlog of a search. Some nodes copy their whole history at each request, and a large one would double its time.
-const MODERATE: u64 = 300;
+/// It is also the number of operations after which old packets return.
+pub const MODERATE: u64 = 300;
 
 impl Rule {
     /// All rules, the cheapest first.
-    pub const ALL: [Rule; 7] = [
+    pub const ALL: [Rule; 13] = [
         Rule::FastClocks,
         Rule::Collisions,
         Rule::Losses,
         Rule::Deadlines,
         Rule::Echoes,
         Rule::Absence,
+        Rule::Rewind,
+        Rule::Rewrites,
+        Rule::Phases,
+        Rule::Relapse,
+        Rule::Succession,
+        Rule::Oblivion(MODERATE),
         Rule::Backlog(MODERATE),
     ];
 
     /// Returns the usual number of its runs, which is 0 if it does not apply to a scenario with these faults.
     pub fn runs(self, scenario: &Scenario, allowed: Allowed) -> u64 {
         let is_unbounded = draft::is_unbounded(allowed);
+        let (repeats, restarts) =
+            (is_unbounded && allowed.duplicates, allowed.recovery && allowed.crashes > 1);
+        // The other rules can do without, but these have nothing to do unless they may postpone a request.
+        let may_wait = is_unbounded && scenario.has_drawn_workload();
+        let may_elect = allowed.timing == Timing::PartiallySynchronous;
         let (applies, runs) = match self {
             Rule::Collisions => (drawn::has_collisions(scenario), 30),
             Rule::Deadlines => (is_unbounded, 16),
             Rule::FastClocks => (allowed.drift_ppm > 0, 4),
             Rule::Absence => (is_unbounded && allowed.pauses, 24),
             Rule::Backlog(size) => (size > 0 && is_unbounded && drawn::has_backlog(scenario), 1),
-            Rule::Echoes => (is_unbounded && allowed.duplicates, 8),
+            Rule::Echoes => (repeats, 8),
             Rule::Losses => (true, losses::all(scenario, allowed).len() as u64),
+            Rule::Rewind => (allowed.clock_steps && restarts, 12),
+            Rule::Relapse => (repeats && restarts, 20),
+            Rule::Oblivion(size) => (size > 0 && repeats && drawn::has_series(scenario), 1),
+            Rule::Phases => (may_wait, 12),
+            Rule::Succession => {
+                (may_wait && may_elect && allowed.cuts && allowed.pauses && restarts, 8)
+            }
+            Rule::Rewrites => (is_unbounded && allowed.cuts && drawn::has_rewrites(scenario), 24),
         };
         if applies { runs } else { 0 }
     }
@@ -85,6 +120,16 @@ impl Rule {
             Rule::Backlog(size) => sizes::backlog(&source, size, on_run),
             Rule::Echoes => echoes::echoes(Draft::new(&source, &source.any(), on_run)?),
             Rule::Losses => losses::run(&source, on_run),
+            Rule::Rewind => clocks::rewind(Draft::new(&source, &source.any(), on_run)?),
+            Rule::Relapse => echoes::relapse(Draft::new(&source, &source.any(), on_run)?),
+            Rule::Oblivion(size) => echoes::oblivion(&source, size, on_run),
+            Rule::Phases => {
+                interruptions::phases(Draft::new(&source, &source.any(), on_run)?, number)
+            }
+            Rule::Succession => {
+                interruptions::succession(Draft::new(&source, &source.any(), on_run)?)
+            }
+            Rule::Rewrites => rewrites::run(&source, on_run),
         }
     }
 }

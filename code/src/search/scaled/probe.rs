@@ -1,9 +1,10 @@
 //! What a draft has shown: the timers that the nodes set, and the packets that they send.
 
 use crate::fingerprint::{content, shape};
-use contract::layer::{NodeId, SECONDS, Time};
+use contract::layer::{Fact, NodeId, SECONDS, Time};
 use scenarios::{Run, Scenario};
-use simulator::{PacketId, What};
+use simulator::erased::Erased;
+use simulator::{EventId, PacketId, Record, What};
 use std::collections::BTreeMap;
 
 /// A probe ends at this many records. A longer run would only repeat itself.
@@ -20,9 +21,36 @@ pub(super) struct Timer {
     pub(super) node: NodeId,
     pub(super) set: Time,
     pub(super) due: Time,
+    pub(super) cause: Cause,
+}
+
+/// The event in which a timer is set.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// The start or the recovery of its node, or another timer.
+    Own,
+    Request,
+    Packet(PacketId),
 }
 
 impl Timer {
+    /// Returns the timer that this record sets, if it sets one for which a run can wait.
+    fn set_in(record: &Record<Erased>, all: &[Record<Erased>]) -> Option<Self> {
+        let What::SetTimer { due, .. } = record.what else { return None };
+        let cause = match record.cause.map(|event| &all[event as usize].what) {
+            Some(What::Request { .. }) => Cause::Request,
+            Some(&What::Receive { id, .. }) => Cause::Packet(id),
+            _ => Cause::Own,
+        };
+        let timer = Timer { node: record.node, set: record.at, due, cause };
+        (1..=LONGEST_TIMER).contains(&timer.length()).then_some(timer)
+    }
+
+    /// Returns a number that timers of about the same length share.
+    pub(super) fn magnitude(&self) -> u64 {
+        self.length().ilog2().into()
+    }
+
     pub(super) fn length(&self) -> Time {
         self.due - self.set
     }
@@ -41,10 +69,14 @@ pub(super) struct Packet {
 #[derive(Default)]
 pub(super) struct Probe {
     pub(super) timers: Vec<Timer>,
+    /// Those of them that have expired, each with its name in a script.
+    pub(super) expired: Vec<(Timer, EventId)>,
     /// In the order in which they are sent.
     pub(super) packets: Vec<Packet>,
     /// The packets that make their receivers store something, each with the time of that.
     pub(super) news: Vec<(Time, PacketId)>,
+    /// The nodes that report that they lead, each with the time of that report.
+    pub(super) leaders: Vec<(Time, NodeId)>,
     /// The time of the last request, store or indication.
     pub(super) last_work: Time,
 }
@@ -59,10 +91,14 @@ impl Probe {
         let (mut probe, mut places) = (Probe::default(), BTreeMap::new());
         let records = trace.map_or(&[][..], |trace| &trace.records);
         for record in records {
-            let (at, node) = (record.at, record.node);
+            let at = record.at;
             match record.what {
-                What::SetTimer { due, .. } if (1..=LONGEST_TIMER).contains(&(due - at)) => {
-                    probe.timers.push(Timer { node, set: at, due });
+                What::SetTimer { .. } => probe.timers.extend(Timer::set_in(record, records)),
+                What::Timeout { ref timer, ordinal } => {
+                    let set =
+                        record.cause.and_then(|it| Timer::set_in(&records[it as usize], records));
+                    let name = |node| EventId::Timer { node, timer: format!("{timer:?}"), ordinal };
+                    probe.expired.extend(set.map(|it| (it, name(it.node))));
                 }
                 What::Send { id, ref packet } => {
                     places.insert(id, probe.packets.len());
@@ -83,6 +119,9 @@ impl Probe {
                     probe.last_work = at;
                 }
                 What::Request { .. } | What::Deliver { .. } => probe.last_work = at,
+                What::Facts { ref facts } if facts.iter().any(Fact::is_leader) => {
+                    probe.leaders.push((at, record.node));
+                }
                 _ => {}
             }
         }

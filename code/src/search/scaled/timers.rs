@@ -8,7 +8,7 @@ use simulator::Fault::{Pause, Resume};
 
 /// The least time that a run skips. Code that compares readings of its clock sets no timer that would tell how long it waits.
 const LEAP: Time = 3_660 * SECONDS;
-const ROUND_TRIP: Time = 40 * MILLIS;
+pub(super) const ROUND_TRIP: Time = 40 * MILLIS;
 /// The greatest number of packets that are held up together.
 const MOST_HELD: usize = 30;
 
@@ -19,7 +19,7 @@ pub(super) fn deadlines(mut draft: Draft) -> Result<Run, String> {
         let probe = draft.probe(draft.end() + MOMENT)?;
         let is_in_time = |timer: &Timer| (since..=probe.last_work).contains(&timer.set);
         let timers = probe.timers.iter().copied().filter(is_in_time);
-        let kinds = by_kind(timers, |timer| timer.length().ilog2().into());
+        let kinds = by_kind(timers, Timer::magnitude);
         // The generator meets the short timers too, so the greater of two draws counts.
         let kind = draft.rng.index(kinds.len()).max(draft.rng.index(kinds.len()));
         let Some(timer) = kinds.get(kind).and_then(|all| draft.rng.pick(all)) else { break };
@@ -65,7 +65,7 @@ fn hold_packets(draft: &mut Draft, probe: &Probe, timer: Timer, until: Time) {
 }
 
 /// Pauses all nodes. Their clocks and timers go on, so the time passes at no cost.
-fn skip(draft: &mut Draft, span: (Time, Time)) {
+pub(super) fn skip(draft: &mut Draft, span: (Time, Time)) {
     for node in draft.nodes.clone() {
         draft.pause(node, span);
     }
