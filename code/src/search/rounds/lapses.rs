@@ -6,7 +6,7 @@
 use super::execution::Packet;
 use super::promises::Promise;
 use super::round::Round;
-use contract::layer::{Choices, Env, NodeId, Time};
+use contract::layer::{Choices, Effect, Env, NodeId, Time};
 use contract::service::Deliver;
 use simulator::PacketId;
 use simulator::clock::LocalClock;
@@ -93,10 +93,19 @@ const MOST_TIMEOUTS: usize = 60;
 const MOST_MISSED: usize = 30;
 
 /// Returns whether a packet would change a node.
-fn changes(node: &Erased, Packet { id, content, .. }: &Packet, now: Time) -> bool {
+fn changes(node: &Erased, packet: &Packet, now: Time) -> bool {
+    reaction(node, packet, now).is_some_and(|(after, _)| after != *node)
+}
+
+/// Returns the state and the effects that a packet would give a node, unless that would panic.
+pub(super) fn reaction(
+    node: &Erased,
+    Packet { id, content, .. }: &Packet,
+    now: Time,
+) -> Option<(Erased, VecDeque<Effect<Erased>>)> {
     let event = Event::Receive(Deliver { from: id.from, msg: content.clone() });
     let mut env = Env::new(id.to, LocalClock::default().read(now), Choices::default());
     let (mut copy, mut effects) = (node.clone(), VecDeque::new());
     let result = catch_unwind(AssertUnwindSafe(|| step(&mut copy, event, &mut env, &mut effects)));
-    result.is_ok() && copy != *node
+    result.is_ok().then_some((copy, effects))
 }

@@ -2,11 +2,13 @@
 //!
 //! It knows no algorithm, and checks only safety. `execution.rs` holds back all events, `round.rs` chooses among them,
 //! `corpus.rs` keeps new states to continue from, `promises.rs` tests whether a node stands by what it has sent,
-//! `gaps.rs` finds where it sends before it stores, `lapses.rs` follows up on what it has forgotten, and `script.rs` turns an execution into an ordinary run.
+//! `gaps.rs` finds where it sends before it stores, `lapses.rs` follows up on what it has forgotten, `contests.rs` lets two
+//! nodes compete for a third, and `script.rs` turns an execution into an ordinary run.
 //!
 //! Related: a partition for each round, as in Twins (Bano and others 2020), and testing by communication closure (Drăgoi
 //! and others 2020).
 
+mod contests;
 mod corpus;
 mod execution;
 mod gaps;
@@ -36,6 +38,9 @@ const SHORT: usize = 35;
 /// The number of events after which the search goes one round deeper.
 const EVENTS_A_DEPTH: u64 = 50_000;
 
+/// The number of events for which the search adds one contest.
+const EVENTS_A_CONTEST: u64 = 4_000;
+
 /// A search for an order of events that breaks a safety guarantee. The same seed gives the same runs.
 pub struct Rounds<'a> {
     scenario: &'a Scenario,
@@ -52,6 +57,7 @@ pub struct Rounds<'a> {
     /// The number of events that went to tests of promises, and to nodes that were left alone.
     on_promises: u64,
     on_waiting: u64,
+    contests: u64,
     gaps: Gaps,
     /// The number of events that it has played.
     pub events: u64,
@@ -113,6 +119,7 @@ impl<'a> Rounds<'a> {
             judged: BTreeSet::new(),
             on_promises: 0,
             on_waiting: 0,
+            contests: 0,
             gaps: Gaps::default(),
             events: 0,
             runs: 0,
@@ -138,6 +145,9 @@ impl<'a> Rounds<'a> {
         while self.events < budget && !self.bases.is_empty() {
             self.corpus.deepest = (5 + self.events / EVENTS_A_DEPTH).min(16);
             if let Some(run) = self.leave_alone()? {
+                return Ok(Some(run));
+            }
+            if let Some(run) = self.contest()? {
                 return Ok(Some(run));
             }
             // Tests of promises get a quarter of the events.
@@ -169,13 +179,34 @@ impl<'a> Rounds<'a> {
         let is_due = self.on_waiting * 8 < self.events && self.allowed.restarts > 0;
         let picked = is_due.then(|| self.corpus.promises.pick_contested()).flatten();
         let Some((promise, start)) = picked else { return Ok(None) };
-        let (mut branch, allowed) = (Branch::clone(&start), self.allowed);
-        let on_run = &mut self.on_run;
-        let before_event =
-            &mut |execution: &Execution| report(on_run, execution, &start.base, allowed);
-        let rng = &mut Rng(draws(start.base.seed, Purpose::Swarm, 6, self.on_waiting));
+        let rng = Rng(draws(start.base.seed, Purpose::Swarm, 6, self.on_waiting));
+        let branch = self.aside(Branch::clone(&start), rng, |round| round.leave_alone(promise));
+        self.on_waiting += 1 + (branch.execution.log.len() - start.execution.log.len()) as u64;
+        self.judge(branch)
+    }
+
+    /// Lets two of three nodes compete for the third, if that is due. Only timeouts can settle such a contest.
+    fn contest(&mut self) -> Result<Option<Run>, String> {
+        let (nodes, base) = &self.bases[0];
+        let may_elect = *nodes == 3 && self.scenario.model.timing == Timing::PartiallySynchronous;
+        if !may_elect || (self.contests + 1) * EVENTS_A_CONTEST > self.events {
+            return Ok(None);
+        }
+        self.contests += 1;
+        let mut rng = Rng(draws(self.events, Purpose::Swarm, 7, self.contests));
+        let base = base.with_seed(rng.seed());
+        let world = simulator(&mut *self.scenario.open(&base)?)?.clone();
+        let branch = self.aside(begin(Rc::new(base), world), rng, |round| round.contest());
+        self.judge(branch)
+    }
+
+    /// Adds a test to a branch. It has random numbers of its own, and adds no state to the corpus.
+    fn aside(&mut self, mut branch: Branch, mut rng: Rng, test: impl FnOnce(&mut Round)) -> Branch {
+        let (base, allowed, on_run) = (Rc::clone(&branch.base), self.allowed, &mut self.on_run);
+        let before_event = &mut |execution: &Execution| report(on_run, execution, &base, allowed);
+        let rng = &mut rng;
         let (odds, gaps) = (&Odds::draw(rng), Vec::new());
-        Round {
+        test(&mut Round {
             branch: &mut branch,
             corpus: None,
             rng,
@@ -184,10 +215,8 @@ impl<'a> Rounds<'a> {
             before_event,
             gaps,
             crash: None,
-        }
-        .leave_alone(promise);
-        self.on_waiting += 1 + (branch.execution.log.len() - start.execution.log.len()) as u64;
-        self.judge(branch)
+        });
+        branch
     }
 
     /// Judging costs more than playing. Few guarantees read anything but the behaviour, so they get only a sample.

@@ -148,7 +148,7 @@ impl Round<'_> {
         self.branch.execution.packets.len()
     }
 
-    fn happen(&mut self, node: NodeId, event: Due) -> Outcome {
+    pub(super) fn happen(&mut self, node: NodeId, event: Due) -> Outcome {
         let index = self.branch.execution.log.len();
         let Some(gap) = self.crash.take_if(|gap| gap.event == index) else {
             return self.play_event(node, event);
