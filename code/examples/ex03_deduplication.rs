@@ -141,7 +141,7 @@ impl Findings {
     /// One run, call by call.
     fn calls(&mut self, scenario: &Scenario, options: &Options) -> Result<(), String> {
         let run = options.run(scenario).with("nodes", 3);
-        let report = run.report(scenario)?;
+        let report = run.verdict(scenario)?.report(scenario);
         self.text += &format!("{}\n   call         executed   the client gets\n", scenario.title);
         for (call, (executed, answer)) in self.note(scenario, run, &report)? {
             self.text += &format!("   {call:12} {executed:>6} ×   {answer}\n");
@@ -157,7 +157,7 @@ impl Findings {
         let (mut counts, mut points) = (BTreeMap::<Outcome, u32>::new(), 0);
         for next in Systematic::crashes(1, 100 * MILLIS).of_run(scenario, &run).skip(1) {
             let run = next?.run;
-            let report = run.report(scenario)?;
+            let report = run.verdict(scenario)?.report(scenario);
             // Only crashes of the server.
             let crashed = |what: &What<Text>| matches!(what, What::Crash { .. });
             if !report.trace.records.iter().any(|it| crashed(&it.what) && it.node.0 == 1) {
@@ -177,7 +177,7 @@ impl Findings {
         let mut counts = BTreeMap::<Outcome, u32>::new();
         for seed in 0..100 {
             let run = options.run(scenario).with("nodes", 4).with_seed(options.seed() + seed);
-            let report = run.report(scenario)?;
+            let report = run.verdict(scenario)?.report(scenario);
             for (executed, answer) in self.note(scenario, run, &report)?.into_values() {
                 let answer =
                     if answer.starts_with("receipt") { "its receipt".to_string() } else { answer };

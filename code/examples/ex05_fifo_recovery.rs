@@ -77,7 +77,7 @@ fn every_crash(scenario: &Scenario, options: &Options) -> Result<Runs, String> {
     // The first of the variations is the run without a crash.
     for next in Systematic::crashes(1, DOWN).of_run(scenario, &run).skip(1) {
         let run = next?.run;
-        let report = run.report(scenario)?;
+        let report = run.verdict(scenario)?.report(scenario);
         runs.push((run, report));
     }
     Ok(runs)

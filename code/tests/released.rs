@@ -2,6 +2,7 @@
 //! stored runs. The names of `distsys` are in `released.md`.
 
 #![allow(deprecated, unused_imports, reason = "it is enough that they compile")]
+#![expect(clippy::disallowed_methods, reason = "the released methods must keep working")]
 
 #[rustfmt::skip]
 const _: () = {

@@ -159,12 +159,17 @@ impl<'a> Swarm<'a> {
         println!("{}: {seed} runs", self.scenario.name);
     }
 
+    /// Returns the outcomes without any wait, because the course's algorithms must make progress in the usual time.
     fn verdict(&self, run: &Run, world: &mut dyn AnyWorld, is_over: bool) -> Outcomes {
-        self.scenario.verdict(
-            world,
-            is_over,
-            run.circumstances(self.scenario).expect("the run fits"),
-        )
+        let circumstances =
+            run.circumstances(self.scenario).expect("the run fits").as_played(world);
+        let excused = |(guarantee, outcome)| {
+            (
+                guarantee,
+                self.scenario.excuse(&guarantee, circumstances).map_or(outcome, Outcome::Excused),
+            )
+        };
+        world.outcomes(is_over).into_iter().map(excused).collect()
     }
 
     /// Counts the properties that excuse the run, and returns those that it breaks.

@@ -1,9 +1,9 @@
 //! The output of an exercise without `--full`: at most 80 lines, with the conclusion last.
 
+use crate::show::smaller;
 use crate::{Options, Scene, colour_wanted, full, is_bad};
 use distsys::draw::{Layers, Style, terminal_lines};
-use distsys::scenarios::{Report, Scenario};
-use distsys::search::smallest;
+use distsys::scenarios::{Report, RunVerdict, Scenario};
 use distsys::sim::What;
 use distsys::spec::Kind;
 use std::collections::BTreeSet;
@@ -80,6 +80,7 @@ pub fn listed(words: &[impl ToString]) -> String {
 pub(crate) fn print(
     scenario: &Scenario,
     played: &[(Scene, Report)],
+    verdicts: &[RunVerdict],
     options: &Options,
     point: Option<&Point>,
 ) -> Result<(), String> {
@@ -93,16 +94,14 @@ pub(crate) fn print(
         None => format!("{}\n", scene.title),
     };
     let mut report = report.clone();
-    if let Some((guarantee, _)) = report.broken().filter(|_| options.mutant.is_none()) {
-        let (_, smaller) = smallest(scenario, &scene.run, guarantee.name)?;
-        if smaller.trace.records.len() < report.trace.records.len() {
-            heading += &format!("This is the smallest run found that breaks {}.\n", guarantee.name);
-            report = smaller;
-        }
+    if let Some((name, smaller)) = smaller(scenario, &verdicts[chosen], &report, options)? {
+        heading += &format!("This is the smallest run found that breaks {name}.\n");
+        report = smaller;
     }
     let point = point.filter(|it| options.mutant.is_none() && it.is_violation == is_bad(&report));
     let explanation = point.map(|point| (point.explain)(&report));
-    let below = below_diagram(&report, explanation.as_ref(), options, &others(played, chosen));
+    let (excuses, others) = (verdicts[chosen].excuses_as_text(), others(played, chosen));
+    let below = below_diagram(&report, explanation.as_ref(), options, &excuses, &others);
     // The exercise may have printed a title, and a blank line comes before the diagram.
     let room = LINES.saturating_sub(3 + heading.lines().count() + below.lines().count());
     let layers = if scenario.style.layers == Layers::All { Layers::All } else { Layers::Packets };
@@ -134,9 +133,13 @@ fn below_diagram(
     report: &Report,
     explanation: Option<&Explanation>,
     options: &Options,
+    excuses: &str,
     others: &str,
 ) -> String {
     let mut verdicts = verdicts(report);
+    if !is_bad(report) {
+        verdicts += excuses;
+    }
     if options.faults.is_some() {
         verdicts.extend(report.marks_as_text().map(|line| line + "\n"));
     }
@@ -146,7 +149,7 @@ fn below_diagram(
     let parts = parts.iter().filter(|part| !part.is_empty());
     let text = parts.fold(String::new(), |text, part| text + "\n" + part);
     let conclusion =
-        explanation.map_or_else(|| outcome(report, options), |it| it.conclusion.clone());
+        explanation.map_or_else(|| outcome(report, options, excuses), |it| it.conclusion.clone());
     text + &ending("the packets of all layers", &conclusion)
 }
 
@@ -168,13 +171,16 @@ fn verdicts(report: &Report) -> String {
 }
 
 /// Returns the conclusion about a run that the exercise does not explain.
-fn outcome(report: &Report, options: &Options) -> String {
+fn outcome(report: &Report, options: &Options, excuses: &str) -> String {
     let subject = if options.mutant.is_some() { "The broken variant" } else { "This run" };
     let mut text = match (report.broken(), &report.error) {
         (Some((guarantee, _)), _) => {
             format!("{subject} violates the guarantee \u{201c}{}\u{201d}.", guarantee.says)
         }
         (None, Some(_)) => "This run cannot be finished.".to_owned(),
+        (None, None) if !excuses.is_empty() => {
+            format!("{subject} satisfies every guarantee that applies to it.")
+        }
         (None, None) if options.mutant.is_some() => MUTANT_SURVIVES.to_owned(),
         (None, None) => "This run satisfies every guarantee.".to_owned(),
     };

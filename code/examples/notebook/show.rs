@@ -2,8 +2,8 @@
 
 use crate::{Options, Point, brief, full};
 use distsys::draw::{Style, svg, terminal};
-use distsys::scenarios::{Report, Run, Scenario};
-use distsys::search::smallest;
+use distsys::scenarios::{Report, Run, RunVerdict, Scenario};
+use distsys::search::smaller_verdict;
 use std::process::ExitCode;
 
 /// One run that an exercise shows.
@@ -37,36 +37,50 @@ pub fn show_point(
 ) -> Result<ExitCode, String> {
     let number = scenes.len();
     let wanted = |(i, _): &(usize, Scene)| options.scene.is_none_or(|scene| scene == i + 1);
-    let mut shown = Vec::new();
+    let (mut shown, mut verdicts) = (Vec::new(), Vec::new());
     for (i, scene) in scenes.into_iter().enumerate().filter(wanted) {
-        let report = scene.run.report(scenario)?;
+        let verdict = judged(scenario, &scene.run, options)?;
+        let report = verdict.report(scenario);
         if full() && !options.json {
             println!("{}. {}\n", i + 1, scene.title);
             println!("{}", picture(&report, &scenario.style));
             summarise(&report);
+            print!("{}", verdict.excuses_as_text());
             print_verdicts(&report);
             println!();
         }
         shown.push((scene, report));
+        verdicts.push(verdict);
     }
     if shown.is_empty() {
         return Err(format!("--scene takes 1 to {number}"));
     }
-    let broken = shown.iter().find(|(_, report)| is_bad(report));
+    let broken = shown.iter().position(|(_, report)| is_bad(report));
     if options.json {
         print_json(&shown)?;
     } else if !full() {
-        brief::print(scenario, &shown, options, point)?;
-    } else if let Some((scene, report)) = broken
-        && options.mutant.is_none()
+        brief::print(scenario, &shown, &verdicts, options, point)?;
+    } else if let Some(index) = broken
+        && let Some((name, smaller)) =
+            smaller(scenario, &verdicts[index], &shown[index].1, options)?
     {
-        print_smallest(scenario, &scene.run, report)?;
+        println!("The smallest run found that breaks {name}:\n");
+        println!("{}", picture(&smaller, &scenario.style));
+        print_verdicts(&smaller);
     }
-    let drawn = broken.unwrap_or(&shown[0]);
+    let drawn = &shown[broken.unwrap_or(0)];
     write_svg(options, &drawn.1, &scenario.style)?;
     #[cfg(feature = "own")]
     crate::figure::write_if_wanted(drawn.0.title, &drawn.1, &scenario.style, None, false)?;
     Ok(if broken.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS })
+}
+
+/// Plays and judges a run. That of a broken variant has been shrunk.
+fn judged(scenario: &Scenario, run: &Run, options: &Options) -> Result<RunVerdict, String> {
+    if options.mutant.is_none() {
+        return run.verdict(scenario);
+    }
+    run.verdict_under(scenario, run.circumstances(scenario)?.of_shrunk_run())
 }
 
 /// Draws the run into the file that `--svg` names, if it names one.
@@ -76,16 +90,20 @@ pub(crate) fn write_svg(options: &Options, report: &Report, style: &Style) -> Re
         .map_err(|error| format!("cannot write {}: {error}", file.display()))
 }
 
-/// Prints the smallest run found that breaks the same guarantee, for readers who have changed the algorithm.
-fn print_smallest(scenario: &Scenario, run: &Run, report: &Report) -> Result<(), String> {
-    let Some((guarantee, _)) = report.broken() else { return Ok(()) };
-    let (_, smallest) = smallest(scenario, run, guarantee.name)?;
-    if smallest.trace.records.len() < report.trace.records.len() {
-        println!("The smallest run found that breaks {}:\n", guarantee.name);
-        println!("{}", picture(&smallest, &scenario.style));
-        print_verdicts(&smallest);
-    }
-    Ok(())
+/// Returns the guarantee to blame and a run that breaks it in fewer records than the report has, for readers who have changed
+/// the algorithm. The run of a broken variant has been shrunk already.
+pub(crate) fn smaller(
+    scenario: &Scenario,
+    verdict: &RunVerdict,
+    report: &Report,
+    options: &Options,
+) -> Result<Option<(&'static str, Report)>, String> {
+    let Some(blamed) = verdict.blamed().filter(|_| options.mutant.is_none()) else {
+        return Ok(None);
+    };
+    let smaller = smaller_verdict(scenario, verdict)?.map(|it| it.report(scenario));
+    let is_shorter = |it: &Report| it.trace.records.len() < report.trace.records.len();
+    Ok(smaller.filter(is_shorter).map(|smaller| (blamed.name, smaller)))
 }
 
 /// Whether something went wrong that must not.

@@ -28,7 +28,8 @@ mod edited {
             let Some(failure) = failure.expect("its runs fit") else { continue };
             let mut why = format!("{:?}", failure.why);
             if let Why::Broken(name) = &failure.why
-                && let Some(violation) = failure.run.report(scenario).expect("it fits").breaks(name)
+                && let Some(violation) =
+                    failure.run.verdict(scenario).expect("it fits").violation(name)
             {
                 why = format!("it breaks {name}: {violation}");
             }

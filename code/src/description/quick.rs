@@ -20,14 +20,16 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// If there is no guarantee, or if the faults cannot be read or played.
     #[track_caller]
     pub fn main(self) -> ExitCode {
-        match hand_over(self) {
-            Some(algorithm) => algorithm.play_quick_runs(),
-            None => ExitCode::SUCCESS,
+        if let Some(algorithm) = hand_over(self) {
+            algorithm.quick_harness().check();
         }
+        ExitCode::SUCCESS
     }
 
+    /// Returns the harness of the quick runs.
+    #[doc(hidden)]
     #[track_caller]
-    fn play_quick_runs(self) -> ExitCode {
+    pub fn quick_harness(self) -> Harness<Erased> {
         let definition = self.defined().unwrap_or_else(|error| panic!("{error}"));
         let menu = definition.setting.named.clone().unwrap_or_default().menu;
         assert!(
@@ -56,8 +58,6 @@ impl<R: Value, I: Value> Algorithm<R, I> {
                 harness.runs(runs / 5, "no node fails", of_menu).drawn_runs(runs - runs / 5, drawn)
             }
         }
-        .check();
-        ExitCode::SUCCESS
     }
 }
 

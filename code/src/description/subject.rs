@@ -2,9 +2,8 @@
 
 use crate::picture::picture;
 use contract::layer::Nodes;
-use properties::Kind;
-use scenarios::{Report, Run, Scenario};
-use search::{Method, Search, Tried, smallest};
+use scenarios::{Report, Run, RunVerdict, Scenario};
+use search::{Find, Method, Search, Tried, smaller_verdict};
 use simulator::Script;
 use std::any::Any;
 use std::fmt::Debug;
@@ -96,7 +95,7 @@ impl Subject {
         budget: Budget,
         guarantee: Option<&str>,
     ) -> Result<Searched, String> {
-        self.search_then(run, budget, guarantee, |run, method| self.explained(run, method))
+        self.search_then(run, budget, guarantee, |verdict, method| self.explained(verdict, method))
     }
 
     /// Searches for a run that is expected to break this guarantee. No test shows such a run, so it is neither shrunk nor drawn.
@@ -105,12 +104,12 @@ impl Subject {
         budget: Budget,
         guarantee: &str,
     ) -> Result<Searched, String> {
-        self.search_then(&self.usual, budget, Some(guarantee), |run, method| {
-            let report = self.judged(&run)?;
-            if report.broken().is_some() {
-                return Ok(Found { run, report, text: String::new() });
+        self.search_then(&self.usual, budget, Some(guarantee), |verdict, method| {
+            if verdict.blamed().is_none() {
+                return self.explained(verdict, method);
             }
-            self.explained(run, method)
+            let report = verdict.report(&(self.scenario)());
+            Found { run: verdict.run.clone(), report, text: String::new() }
         })
     }
 
@@ -119,7 +118,7 @@ impl Subject {
         run: &Run,
         budget: Budget,
         guarantee: Option<&str>,
-        describe: impl Fn(Run, Method) -> Result<Found, String>,
+        describe: impl Fn(&RunVerdict, Method) -> Found,
     ) -> Result<Searched, String> {
         let scenario = (self.scenario)();
         let mut search = Search::around(&scenario, run, self.has_deadline);
@@ -128,32 +127,20 @@ impl Subject {
         }
         let mut found = None;
         for method in Method::ALL {
-            if let Some(run) = search.play(method, budget)? {
-                found = Some(describe(run, method)?);
-                break;
-            }
+            let verdict = match search.find(|it| it.play(method, budget))? {
+                Some(Find::Judged(verdict)) => *verdict,
+                Some(Find::Panics(run)) => verdict(&scenario, &run)?,
+                None => continue,
+            };
+            found = Some(describe(&verdict, method));
+            break;
         }
         let is_undecided = search.is_undecided();
         Ok(Searched { found, undecided: search.undecided, is_undecided, tried: search.tried })
     }
 
-    /// Returns the report on a run, with the verdicts that count for it.
-    fn judged(&self, run: &Run) -> Result<Report, String> {
-        let scenario = (self.scenario)();
-        let mut report = report(&scenario, run)?;
-        let circumstances = run.circumstances(&scenario)?;
-        report.verdicts.retain(|(it, _)| scenario.excuse(it, circumstances).is_none());
-        // A drawn run that was to keep to a menu was judged by safety alone.
-        if circumstances.is_drawn && report.violations().any(|(it, _)| it.kind == Kind::Safety) {
-            report.verdicts.retain(|(it, _)| it.kind == Kind::Safety);
-        }
-        Ok(report)
-    }
-
-    fn explained(&self, run: Run, method: Method) -> Result<Found, String> {
-        let report = self.judged(&run)?;
-        let seed = run.seed;
-        let found = self.shrunk(run, report);
+    fn explained(&self, verdict: &RunVerdict, method: Method) -> Found {
+        let (seed, found) = (verdict.run.seed, self.shrunk(verdict));
         let text = match method {
             Method::Seeds => format!("The run with --seed {seed} goes wrong. {}", found.text),
             _ => format!(
@@ -161,38 +148,31 @@ impl Subject {
                 found.text
             ),
         };
-        Ok(Found { text, ..found })
+        Found { text, ..found }
     }
 
     /// Returns the smallest run found that breaks the same guarantee; the run itself if it cannot be shrunk.
-    pub fn shrunk(&self, run: Run, report: Report) -> Found {
+    pub fn shrunk(&self, verdict: &RunVerdict) -> Found {
         let scenario = (self.scenario)();
-        let smaller = || smallest(&scenario, &run, report.broken()?.0.name).ok();
         // The owner's code may panic in one of the many runs that shrinking tries.
-        let smaller = catch_unwind(AssertUnwindSafe(smaller)).ok().flatten();
-        let (run, report) = match (smaller, report.broken()) {
-            (Some((run, mut smaller)), Some(_)) => {
-                smaller
-                    .verdicts
-                    .retain(|(it, _)| report.verdicts.iter().any(|(judged, _)| judged == it));
-                (run, smaller)
-            }
-            _ => (run, report),
-        };
-        let heading = match report.broken() {
-            Some((guarantee, _)) => {
-                format!("The smallest run found that breaks {}", guarantee.name)
-            }
+        let smaller =
+            catch_unwind(AssertUnwindSafe(|| smaller_verdict(&scenario, verdict).ok()?));
+        let smaller = smaller.ok().flatten();
+        let verdict = smaller.as_ref().unwrap_or(verdict);
+        let heading = match verdict.blamed() {
+            Some(guarantee) => format!("The smallest run found that breaks {}", guarantee.name),
             None => "It cannot be finished".to_owned(),
         };
-        let text = described(&scenario, &run, &report);
-        Found { text: format!("{heading}:\n\n{text}"), run, report }
+        let report = verdict.report(&scenario);
+        let text = described(&scenario, verdict, &report);
+        Found { text: format!("{heading}:\n\n{text}"), run: verdict.run.clone(), report }
     }
 }
 
 /// Returns the picture and the verdicts of a run, and the assumptions of the model that it does not meet.
-pub fn described(scenario: &Scenario, run: &Run, report: &Report) -> String {
-    let mut text = format!("{}\n{}", picture(report, &scenario.style), report.verdicts_as_text());
+pub fn described(scenario: &Scenario, verdict: &RunVerdict, report: &Report) -> String {
+    let (run, picture) = (&verdict.run, picture(report, &scenario.style));
+    let mut text = format!("{picture}\n{}{}", verdict.excuses_as_text(), report.verdicts_as_text());
     if run.has_late_timers() {
         text += "In this run, the timers of a slow node can be late by any amount. If safety may rely on punctual timers, name a `timing` among the faults.\n";
     }
@@ -223,18 +203,9 @@ pub fn described(scenario: &Scenario, run: &Run, report: &Report) -> String {
     text
 }
 
-/// Executes a run.
-pub fn report(scenario: &Scenario, run: &Run) -> Result<Report, String> {
-    guarded(scenario, run, || run.report(scenario))
-}
-
-/// Turns a panic of the owner's code into an error that says how to play the run again.
-fn guarded<T>(
-    scenario: &Scenario,
-    run: &Run,
-    play: impl FnOnce() -> Result<T, String>,
-) -> Result<T, String> {
-    catch_unwind(AssertUnwindSafe(play)).unwrap_or_else(|panic| {
+/// Plays and judges a run. A panic of the owner's code becomes an error that says how to play the run again.
+pub fn verdict(scenario: &Scenario, run: &Run) -> Result<RunVerdict, String> {
+    catch_unwind(AssertUnwindSafe(|| run.verdict(scenario))).unwrap_or_else(|panic| {
         let message =
             format!("{}{}", message(&*panic), until_the_panic(scenario, run).unwrap_or_default());
         if run.script == Script::default() {
@@ -247,7 +218,8 @@ fn guarded<T>(
 /// Draws a run up to the event whose handler panics, if one does.
 fn until_the_panic(scenario: &Scenario, run: &Run) -> Option<String> {
     let mut world = catch_unwind(AssertUnwindSafe(|| scenario.open(run))).ok()?.ok()?;
-    catch_unwind(AssertUnwindSafe(|| run.finish(&mut *world))).err()?;
+    let play = || run.finish(&mut *world).and_then(|()| run.wait_in_vain(&mut *world));
+    catch_unwind(AssertUnwindSafe(play)).err()?;
     let (trace, error) = (world.trace(), Some(String::new()));
     let report =
         Report { trace, verdicts: Vec::new(), promised: true, went_on: 0, bound: 0, error };

@@ -95,7 +95,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         let scenario = (subject.scenario)();
         let report = match subject.search(&subject.usual, subject::usual_budget()?, None)?.found {
             Some(found) => found.report,
-            None => subject::report(&scenario, &subject.usual)?,
+            None => subject::verdict(&scenario, &subject.usual)?.report(&scenario),
         };
         let marked = report.broken().map(|(_, it)| it.records.clone()).unwrap_or_default();
         Ok(figures::svg(

@@ -6,14 +6,13 @@ use crate::play::{MOST_RECORDS, Player, guarded};
 use crate::progress::{Progress, progress};
 use crate::report::Failure;
 use crate::{Check, Runs};
-use contract::layer::{SECONDS, Time};
+use contract::layer::Time;
 use properties::{Kind, Violation};
-use scenarios::Circumstances;
+use scenarios::{Circumstances, Waiting};
 use simulator::{Node, TraceOf, What};
 
-/// If a guarantee of liveness is not yet met, a run goes on, so that a slow design does not fail. These are the stages:
-/// the time after the planned end, and the number of further records that suffice.
-const GRACE: [(Time, usize); 2] = [(30 * SECONDS, 30_000), (1_000 * SECONDS, 3_000)];
+/// A run waits for at most this many records, because the Playground has little time.
+const MOST_OF_WAIT: usize = 33_000;
 
 /// Only this many records of a run that was given up are judged, because many checks take quadratic time.
 const JUDGED_OF_FLOOD: usize = 4_000;
@@ -28,9 +27,13 @@ struct Trial<'a, N: Node> {
     trace: TraceOf<N::Implements>,
     accident: Option<Accident>,
     circumstances: Circumstances,
-    /// The number of stages of [`GRACE`] that it has had.
-    graces: usize,
-    /// The first finding whose example it has become.
+    /// The time until which it has been played, and the number of records at which it stops waiting.
+    end: Time,
+    most_records: usize,
+    /// The number of further periods of patience that it may get before it is over.
+    periods_left: usize,
+    waiting: Waiting,
+    /// The finding to blame, among those whose example it has become.
     broken: Option<usize>,
 }
 
@@ -73,8 +76,10 @@ impl<'a, N: Node> Trial<'a, N> {
         let accident = player.play(0, MOST_RECORDS);
         let trace = judged_trace(&mut player);
         circumstances.has_faults = circumstances.is_drawn;
+        let mut periods_left = 1;
         for record in &trace.records {
             match record.what {
+                What::Request { .. } => periods_left += 1,
                 What::Crash { .. } => {
                     (circumstances.has_crash, circumstances.has_faults) = (true, true);
                 }
@@ -84,7 +89,38 @@ impl<'a, N: Node> Trial<'a, N> {
                 _ => {}
             }
         }
-        Trial { checks, player, trace, accident, circumstances, graces: 0, broken: None }
+        Trial {
+            end: player.setup.end(),
+            most_records: trace.records.len() + MOST_OF_WAIT,
+            waiting: Waiting::new(Waiting::patience_in(&player.setup.world.network, 0)),
+            broken: None,
+            checks,
+            player,
+            trace,
+            accident,
+            circumstances,
+            periods_left,
+        }
+    }
+
+    /// Lets the run go on for one more stage, and returns whether there was one. Like any other run, it is over only once
+    /// nothing has been delivered for its patience, and then it waits.
+    fn play_next_stage(&mut self) -> bool {
+        let (world, records) = (&self.player.setup.world, self.trace.records.len());
+        let stage = if self.periods_left > 0 {
+            Some((self.end + Waiting::patience_in(&world.network, 0), self.most_records))
+        } else {
+            self.waiting.next_stage(self.end, records, Waiting::last_slow_timer(world))
+        };
+        let Some((end, most_records)) = stage else { return false };
+        let room = most_records.min(self.most_records).saturating_sub(records);
+        let delivered = world.delivered();
+        self.end = self.end.max(end);
+        self.accident = self.player.play(self.end - self.player.setup.end(), room);
+        self.trace = judged_trace(&mut self.player);
+        let is_quiet = self.player.setup.world.delivered() == delivered;
+        self.periods_left = if is_quiet { 0 } else { self.periods_left.saturating_sub(1) };
+        room > 0
     }
 
     fn check_all(&mut self, kind: Kind) {
@@ -93,7 +129,7 @@ impl<'a, N: Node> Trial<'a, N> {
                 continue;
             }
             if let Some(violation) = self.violation(index, kind) {
-                let is_first = !matches!(self.broken, Some(other) if other < index);
+                let is_first = progress().report.is_blamed_before(index, self.broken);
                 if is_first {
                     self.broken = Some(index);
                 }
@@ -112,13 +148,9 @@ impl<'a, N: Node> Trial<'a, N> {
             if self.player.is_given_up() {
                 return Some(self.first_violation(index, violation));
             }
-            if kind == Kind::Safety || self.graces == GRACE.len() {
+            if kind == Kind::Safety || !self.play_next_stage() {
                 return Some(violation);
             }
-            let (longer, records) = GRACE[self.graces];
-            self.graces += 1;
-            self.accident = self.player.play(longer, records);
-            self.trace = judged_trace(&mut self.player);
         }
         None
     }

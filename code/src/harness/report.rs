@@ -122,7 +122,13 @@ impl Report {
         matches!(self.broken, Some(index) if self.findings[index].kind == Kind::Liveness)
     }
 
-    /// Counts a run, and keeps it if it is the best one to show. `broken` is the first finding whose example it has become.
+    /// Returns whether a finding is to be blamed at least as much as the other one, if there is one. Safety comes first.
+    pub(crate) fn is_blamed_before(&self, index: usize, other: Option<usize>) -> bool {
+        let rank = |index: usize| (self.findings[index].kind == Kind::Liveness, index);
+        other.is_none_or(|other| rank(index) <= rank(other))
+    }
+
+    /// Counts a run, and keeps it if it is the best one to show. `broken` is the finding to blame for it.
     pub(crate) fn add_run(
         &mut self,
         run: Journal,
@@ -131,7 +137,9 @@ impl Report {
     ) {
         self.count(run.about);
         let is_better = match (broken, self.broken) {
-            (Some(new), Some(old)) => run.kind == self.shown.kind && new <= old,
+            (Some(new), Some(_)) => {
+                run.kind == self.shown.kind && self.is_blamed_before(new, self.broken)
+            }
             (Some(_), None) => true,
             (None, Some(_)) => false,
             (None, None) => accident.is_some() || tells_more(&run, &self.shown),

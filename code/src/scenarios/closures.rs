@@ -84,6 +84,7 @@ impl Scenario {
             premises: premises.collect(),
             of_the_course: of_the_course.map(|it| it.guarantee).collect(),
             is_for_any_design: false,
+            owes_safety_in_waits: true,
             drawn,
             open: Box::new(move |scenario, run, parameters, workload| {
                 let judge = Judge::of_obligations(&obligations, scenario);

@@ -1,14 +1,13 @@
-//! The verdict on a guarantee in a run, and the reasons that excuse a run.
+//! The outcome of a guarantee in a run, and the reasons that excuse a run.
 
-use crate::waiting::Waiting;
-use crate::{AnyWorld, Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
+use crate::{Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
 use contract::layer::{NodeId, Time};
-use contract::model::Links;
+use contract::model::{Links, Timing};
 use properties::{Kind, Verdict, Violation};
 use simulator::EventId;
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::fault::{in_order, keeps_clocks};
-use simulator::{Fault, FaultMenu, Script, What};
+use simulator::{Fault, FaultMenu, Script};
 
 /// The verdict on one guarantee in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +46,7 @@ impl Outcome {
         matches!(self, Outcome::Undecided(_))
     }
 
-    /// Returns the guarantees that hold or are broken, in the form of [`AnyWorld::verdicts`].
+    /// Returns the guarantees that hold or are broken, in the form of [`AnyWorld::verdicts`](crate::AnyWorld::verdicts).
     #[doc(hidden)]
     pub fn decided(outcomes: Outcomes) -> Vec<(Guarantee, Option<Violation>)> {
         let decided = outcomes.into_iter().filter_map(|(guarantee, outcome)| match outcome {
@@ -74,56 +73,7 @@ impl Run {
     /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| matches!(it, Outcome::Excused(_))));
     /// ```
     pub fn judge(&self, scenario: &Scenario) -> Result<Outcomes, String> {
-        self.judge_under(scenario, self.circumstances_in_model(scenario)?)
-    }
-
-    /// Like [`Run::judge`], but only these circumstances excuse the run.
-    #[doc(hidden)]
-    pub fn judge_under(
-        &self,
-        scenario: &Scenario,
-        circumstances: Circumstances,
-    ) -> Result<Outcomes, String> {
-        let mut world = scenario.open(self)?;
-        let is_over = self.finish(&mut *world).is_ok();
-        let mut outcomes = scenario.verdict(&mut *world, is_over, circumstances);
-        self.allow_more_time(&mut *world, &mut outcomes);
-        Ok(outcomes)
-    }
-
-    /// Like [`Run::judge`], in a world that has played the run. Only premises excuse it, because a search may be asked to go
-    /// beyond the model.
-    pub fn judge_by_premises(
-        &self,
-        scenario: &Scenario,
-        world: &mut dyn AnyWorld,
-        is_over: bool,
-    ) -> Result<Outcomes, String> {
-        let mut outcomes = scenario.verdict(world, is_over, self.circumstances(scenario)?);
-        self.allow_more_time(world, &mut outcomes);
-        Ok(outcomes)
-    }
-
-    /// Lets the run go on if only liveness is broken, because chance may delay correct nodes, and judges it again.
-    pub(crate) fn allow_more_time(&self, world: &mut dyn AnyWorld, outcomes: &mut Outcomes) {
-        let mut broken: Vec<_> = outcomes.iter_mut().filter(|(_, it)| it.is_broken()).collect();
-        let is_late = !broken.is_empty() && broken.iter().all(|(it, _)| it.kind == Kind::Liveness);
-        if !is_late || self.prolong(world).is_err() {
-            return;
-        }
-        let mut waiting = Waiting::begin(world);
-        loop {
-            broken.retain_mut(|(guarantee, outcome)| {
-                let is_broken = world.breaks(guarantee.name, true).is_some();
-                if !is_broken {
-                    *outcome = Outcome::Holds;
-                }
-                is_broken
-            });
-            if broken.is_empty() || !waiting.outlast_slow_timers(world) {
-                return;
-            }
-        }
+        Ok(self.verdict_under(scenario, self.circumstances_in_model(scenario)?)?.outcomes())
     }
 
     /// Returns the assumption of the model that guarantees of this kind need and the run violates.
@@ -187,6 +137,25 @@ impl Run {
         })
     }
 
+    /// Like [`Run::circumstances_in_model`], for a run that a reader sees in a lab. The reader may have changed its timing,
+    /// and if the run `is_directed`, may have begun faults that never end.
+    #[doc(hidden)]
+    pub fn circumstances_by_hand(
+        &self,
+        scenario: &Scenario,
+        is_retimed: bool,
+        is_directed: bool,
+    ) -> Result<Circumstances, String> {
+        let in_model = self.circumstances_in_model(scenario)?.of_shrunk_run();
+        let plan = self.plan(scenario.parameters(&self.parameters)?.nodes());
+        let breaks_bound = is_retimed && scenario.model.timing == Timing::Synchronous;
+        let of_time = breaks_bound.then_some("the algorithm assumes a bound on delays");
+        let lasting = lasting_fault(&plan).filter(|_| is_directed);
+        let against_safety = in_model.against_safety.or(of_time);
+        let against_liveness = against_safety.or(lasting).or(in_model.against_liveness);
+        Ok(Circumstances { is_retimed, against_safety, against_liveness, ..in_model })
+    }
+
     fn disturbs_network(&self) -> bool {
         let FaultMenu { network, synchrony, until, .. } = self.menu();
         self.menu() != FaultMenu { synchrony, until, ..FaultMenu::of_network(network) }
@@ -196,29 +165,30 @@ impl Run {
     }
 }
 
-impl Scenario {
-    /// Returns the outcome of each guarantee in a world that has played a run. Liveness is left out unless that `is_over`.
-    #[doc(hidden)]
-    pub fn verdict(
-        &self,
-        world: &mut dyn AnyWorld,
-        is_over: bool,
-        mut circumstances: Circumstances,
-    ) -> Outcomes {
-        // A planned crash may never strike.
-        if let Some(trace) = world.simulator().and_then(|it| it.trace.as_ref()) {
-            circumstances.has_crash =
-                trace.records.iter().any(|it| matches!(it.what, What::Crash { .. }));
-        }
-        let mut outcomes = world.outcomes(is_over);
-        for (guarantee, outcome) in &mut outcomes {
-            if let Some(reason) = self.excuse(guarantee, circumstances) {
-                *outcome = Outcome::Excused(reason);
+/// Names a cut or a pause that does not end.
+fn lasting_fault(faults: &[(Time, Fault)]) -> Option<&'static str> {
+    let (mut cuts, mut paused) = (Vec::new(), Vec::new());
+    for (_, fault) in in_order(faults) {
+        match fault {
+            Fault::Cut(from, to) => {
+                cuts.extend(from.iter().flat_map(|a| to.iter().map(move |b| (a, b))));
             }
+            Fault::Heal(from, to) => cuts.retain(|(a, b)| !from.contains(a) || !to.contains(b)),
+            Fault::Pause(node) => paused.push(node),
+            Fault::Resume(node) | Fault::Crash(node) => paused.retain(|it| *it != node),
+            _ => {}
         }
-        outcomes
     }
+    if !cuts.is_empty() {
+        Some("a link is cut")
+    } else if !paused.is_empty() {
+        Some("a node is paused")
+    } else {
+        None
+    }
+}
 
+impl Scenario {
     /// Returns the reason why a guarantee of this scenario does not apply to a run.
     #[doc(hidden)]
     pub fn excuse(&self, guarantee: &Guarantee, run: Circumstances) -> Option<&'static str> {
@@ -241,6 +211,13 @@ impl Scenario {
     pub fn given(mut self, premise: Premise, guarantees: &[Guarantee]) -> Self {
         self.premises.extend(guarantees.iter().map(|it| (it.name, premise)));
         self
+    }
+
+    /// Judges safety only up to the planned end of a run, as the steps of a graded project do.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_safety_as_planned(self) -> Self {
+        Scenario { owes_safety_in_waits: false, ..self }
     }
 
     /// Stops judging the guarantees that only the course's design owes.

@@ -97,6 +97,7 @@ pub mod replicated;
 #[cfg(feature = "rpc")]
 pub mod rpc;
 mod run;
+mod run_verdict;
 mod seeds;
 #[cfg(feature = "crdt")]
 pub mod shared_data;
@@ -140,9 +141,11 @@ pub use old_names::*;
 pub use parameters::{Parameter, Parameters};
 pub use premise::{Circumstances, Premise};
 pub use run::{GENERATED, Heal, Report, Run, VERSION, WITH_LATE_TIMERS};
+#[doc(hidden)]
+pub use run_verdict::{RunVerdict, moment};
 pub use seeds::{search, with_either_end};
 #[doc(hidden)]
-pub use waiting::SLOW;
+pub use waiting::{SLOW, Waiting};
 use world::erased;
 pub use world::{AnyWorld, Further, Judge};
 
@@ -212,6 +215,8 @@ pub struct Scenario {
     /// The guarantees that only the course's design owes, and whether they are left out.
     of_the_course: Vec<Guarantee>,
     is_for_any_design: bool,
+    /// Whether a verdict checks safety again after it has waited for liveness.
+    owes_safety_in_waits: bool,
     /// The workload of runs with the parameter [`drawn::SEED`].
     drawn: Option<Box<Requests>>,
     open: Box<Open>,

@@ -1,5 +1,6 @@
 //! Names of the first release, which are deprecated.
 
+use crate::run_verdict::Rules;
 use crate::{ActiveMutant, Guarantee, Run, Scenario, scenarios};
 
 /// The old name of [`Scenario`].
@@ -29,6 +30,6 @@ impl Run {
     /// The old name of [`Run::permanently_broken`].
     #[doc(hidden)]
     pub fn broken_for_good(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
-        self.permanently_broken(scenario)
+        self.broken_by(scenario, Rules::WithoutExcuses)
     }
 }

@@ -1,6 +1,8 @@
 //! What a single guarantee assumes of a run, and whether a run obliges the nodes to keep it.
 
+use crate::AnyWorld;
 use properties::Kind;
+use simulator::What;
 
 /// A condition under which a guarantee has to hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +45,7 @@ pub struct Circumstances {
 
 impl Circumstances {
     /// Returns the reason why a guarantee of this kind and with this premise does not apply, as a clause that follows
-    /// "because". No judge excuses a run in any other way.
+    /// "because". A verdict excuses a run in no other way, although a check may itself allow for faults.
     pub fn excuse(self, kind: Kind, premise: Option<Premise>) -> Option<&'static str> {
         let of_model =
             if kind == Kind::Safety { self.against_safety } else { self.against_liveness };
@@ -51,6 +53,31 @@ impl Circumstances {
             Some(premise) if of_model.is_none() => premise.unmet_in(self),
             _ => of_model,
         }
+    }
+
+    /// Corrects the circumstances by the trace of a world, because a planned crash may never strike.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn as_played(mut self, world: &mut dyn AnyWorld) -> Self {
+        if let Some(trace) = world.simulator().and_then(|it| it.trace.as_ref()) {
+            self.has_crash = trace.records.iter().any(|it| matches!(it.what, What::Crash { .. }));
+        }
+        self
+    }
+
+    /// Returns the circumstances of a run that may have been shrunk. Shrinking makes every run calm, so that is no excuse.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_shrunk_run(self) -> Self {
+        Circumstances { is_calm: false, ..self }
+    }
+
+    /// Returns the circumstances of a run whose faults a search has chosen without regard for progress.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_safety_alone(self) -> Self {
+        let reason = "the search that has found this run judges only safety";
+        Circumstances { against_liveness: Some(reason), ..self }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Descriptions of runs, reports on them, and the search for runs that break a guarantee.
 
-use crate::{AnyWorld, Guarantee, Judge, Outcome, Scenario};
-use contract::layer::SECONDS;
+use crate::run_verdict::Rules;
+use crate::{AnyWorld, Guarantee, Judge, Scenario, Waiting};
 use contract::model::{Model, Nodes, Timing};
 use contract::node::Time;
 use properties::Violation;
@@ -234,51 +234,40 @@ impl Run {
     /// Executes the run and checks the guarantees. Fails if the run does not fit the scenario.
     ///
     /// The run ends when no event is pending, or when nothing has been delivered for
-    /// [`patience`](Run::patience) after the last request and the last fault.
+    /// [`patience`](Run::patience) after the last request and the last fault. Unlike [`judge`](Run::judge), this
+    /// neither waits for slow timers nor excuses a guarantee.
     pub fn report(&self, scenario: &Scenario) -> Result<Report, String> {
-        let nodes = scenario.parameters(&self.parameters)?.nodes();
-        let mut world = scenario.open(self)?;
-        let error = self.finish(&mut *world).err();
-        let (healed, bound) = self.end(&*world);
-        let verdict = |(guarantee, outcome)| match outcome {
-            Outcome::Broken(it) | Outcome::Undecided(it) => (guarantee, Some(it)),
-            Outcome::Holds | Outcome::Excused(_) => (guarantee, None),
-        };
-        Ok(Report {
-            trace: world.trace(),
-            verdicts: world.outcomes(error.is_none()).into_iter().map(verdict).collect(),
-            promised: self.promised(scenario, nodes),
-            went_on: world.now().saturating_sub(healed),
-            bound,
-            error,
-        })
+        Ok(self.verdict_by(scenario, Rules::Strict)?.report_as_planned(scenario))
     }
 
     /// Returns the names of the guarantees that the run breaks. Faster than
     /// [`report`](Run::report), because it does not convert the trace to text.
     pub fn broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
-        let mut world = scenario.open(self)?;
-        let over = self.finish(&mut *world).is_ok();
-        let broken = world.verdicts(over).into_iter().filter(|(_, violation)| violation.is_some());
-        Ok(broken.map(|(guarantee, _)| guarantee.name).collect())
+        self.broken_by(scenario, Rules::Strict)
     }
 
     /// Like [`broken`](Run::broken), but tolerates unlucky runs: if only liveness is violated, the
     /// run goes on for twice its patience, and for as long as a timer of up to an hour may still help.
     pub fn permanently_broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
-        let mut world = scenario.open(self)?;
-        let over = self.finish(&mut *world).is_ok();
-        let mut outcomes = world.outcomes(over);
-        self.allow_more_time(&mut *world, &mut outcomes);
+        self.broken_by(scenario, Rules::WithoutExcuses)
+    }
+
+    pub(crate) fn broken_by(
+        &self,
+        scenario: &Scenario,
+        rules: Rules,
+    ) -> Result<Vec<&'static str>, String> {
+        let outcomes = self.verdict_by(scenario, rules)?.outcomes();
         Ok(outcomes.iter().filter(|(_, it)| it.is_broken()).map(|(it, _)| it.name).collect())
     }
 
-    /// Lets a run that is over go on for twice its patience, and returns the time at which that ends.
-    pub fn prolong(&self, world: &mut dyn AnyWorld) -> Result<Time, String> {
-        // Limits algorithms that send more and more packets.
-        world.limit(world.records() + MUCH);
-        let end = world.now().saturating_add(2 * self.patience());
-        world.finish(end).map(|()| end)
+    /// Executes the run, and returns its trace without checking any guarantee.
+    #[doc(hidden)]
+    pub fn played_trace(&self, scenario: &Scenario) -> Result<Trace<Text>, String> {
+        let mut world = scenario.open(self)?;
+        // A run that cannot be finished has a trace too.
+        let _ = self.finish(&mut *world);
+        Ok(world.trace())
     }
 
     /// Returns the names of the guarantees of `judge` that the run breaks.
@@ -321,7 +310,7 @@ impl Run {
 
     /// Returns when the last request and the last fault are over, and the maximum time for which
     /// the run goes on after that.
-    fn end(&self, world: &dyn AnyWorld) -> (Time, Time) {
+    pub(crate) fn end(&self, world: &dyn AnyWorld) -> (Time, Time) {
         let healed = world.planned().max(self.menu().until);
         (healed, self.patience().saturating_mul(1 + u64::from(world.requests())))
     }
@@ -329,15 +318,12 @@ impl Run {
     /// Returns the simulated time without a delivery after which a run is over: ten seconds, longer
     /// in proportion if the network loses many packets, plus a round trip of the slowest packet.
     pub fn patience(&self) -> Time {
-        let network = self.menu().network;
-        let through = 1_000_000 - u64::from(network.loss.0.min(900_000));
         let times = self.script.fates.values().flat_map(|fate| match fate {
             Fate::Lost => &[],
             Fate::After(times) | Fate::At(times) => times.as_slice(),
         });
         let scripted = times.copied().max().filter(|_| self.version < GENERATED);
-        let longest = scripted.unwrap_or(0).max(network.delay.longest());
-        10 * SECONDS * 1_000_000 / through + 2 * longest
+        Waiting::patience_in(&self.menu().network, scripted.unwrap_or(0))
     }
 
     /// Executes events until the run is over.
@@ -369,6 +355,3 @@ impl Run {
         Some(pending.rfind(|it| matches!(it.id, EventId::Packet(id) if is_scripted(id)))?.due)
     }
 }
-
-/// Number of further records after which a run that is continued is cut off.
-const MUCH: usize = 20_000;

@@ -47,6 +47,7 @@ pub trait AnyWorld {
     /// if the run is `over`. A guarantee whose check is undecided is left out.
     fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)>;
     /// Like `verdicts`, with the guarantees that are undecided. No guarantee is excused here: see [`Run::judge`].
+    #[expect(clippy::disallowed_methods, reason = "the checks from which a verdict is made")]
     fn outcomes(&self, over: bool) -> Outcomes {
         let outcome = |(guarantee, violation): (_, Option<_>)| {
             (guarantee, violation.map_or(Outcome::Holds, Outcome::Broken))
@@ -243,7 +244,7 @@ impl AnyWorld for Opened {
         self.hand.world().node(node).map(|state| format!("{state:#?}"))
     }
     fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        Outcome::decided(self.outcomes(over))
+        Outcome::decided(self.judged(&self.judge, over, |_| true))
     }
     fn outcomes(&self, over: bool) -> Outcomes {
         self.judged(&self.judge, over, |_| true)

@@ -38,10 +38,14 @@ pub use generator::{
 pub use guided::{Guided, Tried};
 #[cfg(feature = "par")]
 pub use par::search_in_parallel;
+#[doc(hidden)]
+pub use plan::Find;
 pub use plan::{Budget, Method, Search, short_runs};
 pub use rounds::Rounds;
 #[doc(hidden)]
 pub use scaled::{LARGE, MODERATE, Rule};
+#[doc(hidden)]
+pub use smallest::smaller_verdict;
 pub use smallest::{Smallest, shrink, shrink_beside, smallest};
 pub use sweep::Sweep;
 pub use systematic::{Change, RunChange, Systematic, Variation, Variations, crash_points};

@@ -1,6 +1,6 @@
 //! A short test of an algorithm, for the snippets of the lessons.
 
-use crate::Search;
+use crate::{Find, Search};
 use scenarios::{Scenario, scenarios};
 
 /// Runs the scenario of this name with faults, once for each of the `seeds` and each of its
@@ -39,17 +39,23 @@ pub fn first_violation(
         return Err(format!("a test of {name} needs at least one seed and one guarantee"));
     }
     let mut search = Search::among(scenario, scenario.hunts())?.only(guarantees.iter().copied());
-    let mut found = search.repeat(seeds.iter().copied())?;
+    let mut found = search.find(|it| it.repeat(seeds.iter().copied()))?;
     if found.is_none() {
-        found = search.draw(seeds.iter().copied())?;
+        found = search.find(|it| it.draw(seeds.iter().copied()))?;
     }
-    let Some(run) = found.or(search.unfinished) else { return Ok(None) };
-    let (report, seed) = (run.report(scenario)?, run.seed);
-    let mut violations = report.violations();
-    match violations.find(|(it, _)| guarantees.contains(&it.name)) {
-        Some((it, why)) => Ok(Some(format!("{name} breaks {} with seed {seed}: {why}", it.name))),
+    let verdict = match (found, search.unfinished) {
+        (Some(Find::Judged(verdict)), _) => *verdict,
+        // This panics again, so that the test shows the message.
+        (Some(Find::Panics(run)), _) => run.verdict(scenario)?,
+        (None, Some(run)) => run.verdict(scenario)?,
+        (None, None) => return Ok(None),
+    };
+    let seed = verdict.run.seed;
+    let blamed = verdict.blamed().filter(|it| guarantees.contains(&it.name));
+    match blamed.and_then(|it| Some((it.name, verdict.violation(it.name)?))) {
+        Some((it, why)) => Ok(Some(format!("{name} breaks {it} with seed {seed}: {why}"))),
         None => {
-            let error = report.error.as_deref().unwrap_or_default();
+            let error = verdict.error.as_deref().unwrap_or_default();
             Err(format!("{name} cannot finish a run with seed {seed}: {error}"))
         }
     }

@@ -139,6 +139,7 @@ impl Mutant {
 
     /// Returns the smallest run found in which the mutant breaks its property, starting from this one, and from crashes
     /// at every possible point of a short run.
+    #[expect(clippy::disallowed_methods, reason = "it is released with this report")]
     pub fn smallest(&self, run: &Run) -> Result<(Run, Report), String> {
         let scenario = self.scenario()?;
         let mut best = smallest(&scenario, run, self.breaks)?;
@@ -153,6 +154,7 @@ impl Mutant {
 
     /// Returns the first run that breaks the property among the systematic changes of the [scenes](Scenario::scenes) of
     /// the scenario, fewest changes first, at most `most` of each scene.
+    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     pub fn hunt_by_changes(&self, changes: u32, most: usize) -> Result<Hunt, String> {
         let scenario = self.scenario()?;
         let scenes = scenario.scenes();
@@ -183,6 +185,7 @@ impl Mutant {
     /// Tries one crash at every point of a short run, and returns the first run that breaks the property. The short
     /// runs have one message, two, or two that are reordered. Returns `None` unless the scenario has crash-recovery
     /// nodes and a `messages` parameter.
+    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     fn hunt_by_crashes(&self, scenario: &Scenario) -> Result<Option<Run>, String> {
         let has_messages = scenario.parameters.iter().any(|it| it.name == "messages");
         if scenario.model.nodes != Nodes::CrashRecovery || !has_messages {

@@ -6,7 +6,7 @@ use crate::options::{MoreOptions, runs_in_file};
 use crate::show::{print_json, write_svg};
 use crate::{Options, Scene, figure, is_bad};
 use distsys::layer::{MILLIS, Time};
-use distsys::scenarios::{Report, Run};
+use distsys::scenarios::{Report, Run, RunVerdict};
 use lexopt::{Parser, ValueExt};
 use std::process::ExitCode;
 
@@ -88,7 +88,8 @@ pub(super) fn run(mut subject: Subject) -> Result<ExitCode, String> {
     // A menu does not show whether its usual value was given.
     subject.has_deadline |= std::env::args_os().any(|it| it.to_string_lossy().contains("until=1s"));
     let searched = own.search.then(|| subject.search(&run, own.budget()?, None)).transpose()?;
-    let mut report = search::report(&scenario, &run)?;
+    let verdict = search::verdict(&scenario, &run)?;
+    let mut report = verdict.report(&scenario);
     if let Some(Searched { found: Some(found), .. }) = &searched {
         (run, report) = (found.run.clone(), found.report.clone());
     }
@@ -100,16 +101,24 @@ pub(super) fn run(mut subject: Subject) -> Result<ExitCode, String> {
     if figure::write_if_wanted(title, &report, &scenario.style, own.until, true)? {
         return Ok(ExitCode::SUCCESS);
     }
-    print(&subject, &options, &own, Scene { title: scenario.title, run }, report, searched)
+    print(
+        &subject,
+        &options,
+        &own,
+        Scene { title: scenario.title, run },
+        (&verdict, report),
+        searched,
+    )
 }
 
-/// Prints the run, or the run that `--search` has found, and returns the exit status.
+/// Prints the run of the verdict, or the run that `--search` has found, and returns the exit status. The scene and the report
+/// are those of the run to print.
 fn print(
     subject: &Subject,
     options: &Options,
     own: &Own,
     scene: Scene,
-    report: Report,
+    (verdict, report): (&RunVerdict, Report),
     searched: Option<Searched>,
 ) -> Result<ExitCode, String> {
     let scenario = (subject.scenario)();
@@ -127,11 +136,11 @@ fn print(
             Some(file) => println!("{}, replayed from {}\n", scenario.title, file.display()),
             None => println!("{}, seed {}, faults: {}\n", scenario.title, run.seed, run.faults),
         }
-        print!("{}", search::described(&scenario, &run, &drawn));
+        print!("{}", search::described(&scenario, verdict, &drawn));
         let is_one_run = options.seed.is_some() || options.replay.is_some();
         let is_asked = own.search || own.seeds.or(own.events).is_some();
         let budget = (!is_one_run || is_asked).then_some(own.budget()?);
-        is_wrong = print_search(subject, run, report, budget, searched)?;
+        is_wrong = print_search(subject, verdict, &report, budget, searched)?;
     }
     Ok(ExitCode::from(u8::from(is_wrong)))
 }
@@ -165,25 +174,24 @@ fn asked_for(subject: &Subject, options: &Options, own: &Own) -> Result<Run, Str
 /// whether there is one.
 fn print_search(
     subject: &Subject,
-    run: Run,
-    report: Report,
+    verdict: &RunVerdict,
+    report: &Report,
     budget: Option<Budget>,
     searched: Option<Searched>,
 ) -> Result<bool, String> {
-    if is_bad(&report) {
-        let length = report.trace.records.len();
-        let found = subject.shrunk(run, report);
-        if found.report.trace.records.len() < length {
+    if is_bad(report) {
+        let found = subject.shrunk(verdict);
+        if found.report.trace.records.len() < report.trace.records.len() {
             print!("\n{}", found.text);
         }
         return Ok(true);
     }
-    if report.verdicts.is_empty() {
+    if verdict.outcomes().is_empty() {
         println!("\n{NO_GUARANTEES}");
         return Ok(false);
     }
     let Some(budget) = budget else { return Ok(false) };
-    let searched = searched.map_or_else(|| subject.search(&run, budget, None), Ok)?;
+    let searched = searched.map_or_else(|| subject.search(&verdict.run, budget, None), Ok)?;
     match &searched.found {
         Some(found) => print!("\n{}", found.text),
         None => print!("\n{}", searched.in_vain(subject, budget, "--events ")),

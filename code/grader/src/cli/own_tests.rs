@@ -138,9 +138,9 @@ impl<S: Service> OwnTests<S> {
         let judge = Judge::of(vec![Property { promise: guarantee, check: self.property }]);
         let run = (self.scenario)(scenario);
         may_take_long(scenario, &run);
-        let broken = run.permanently_broken(scenario)?;
+        let verdict = run.verdict(scenario)?;
         // These two guarantees are only for the first steps of a template.
-        let by_run = broken.iter().any(|name| ![ANSWERS.name, LEADS.name].contains(name));
+        let by_run = verdict.blame().iter().any(|(it, _)| ![ANSWERS, LEADS].contains(it));
         for seed in 0..SEEDS {
             for run in scenario.hunts() {
                 let run = run.with_seed(seed);

@@ -88,8 +88,9 @@ pub(crate) fn run(scenario: &Scenario) -> Result<bool, String> {
 
 /// Prints a run with its verdict, and returns whether the nodes kept their guarantees.
 fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Result<bool, String> {
-    let Report { mut trace, verdicts, error, .. } = run.report(scenario)?;
-    let broken = first_broken(scenario, run, verdicts)?;
+    let verdict = run.verdict(scenario)?;
+    let Report { mut trace, error, .. } = verdict.report(scenario);
+    let broken = first_broken(scenario, &verdict)?;
     let Some((Guarantee { name, kind, .. }, Violation { explanation, records })) = broken else {
         output.print(&trace, &scenario.style, "")?;
         match &error {

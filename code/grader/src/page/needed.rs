@@ -17,17 +17,17 @@ pub(super) fn faults(
     run: &Run,
     guarantee: &str,
 ) -> Result<Vec<usize>, String> {
-    let (records, others) = (run.report(scenario)?.trace.records, without_one_fault(&run.script));
+    let (records, others) = (run.played_trace(scenario)?.records, without_one_fault(&run.script));
     let mut needed = Vec::new();
     if others.len() > MOST_FAULTS {
         return Ok(needed);
     }
     for (script, packet) in others {
-        let Ok(other) = run.clone().with_script(script).report(scenario) else { continue };
-        if other.breaks(guarantee).is_none() {
+        let Ok(other) = run.clone().with_script(script).verdict(scenario) else { continue };
+        if other.violation(guarantee).is_none() {
             needed.extend(match packet {
                 Some(packet) => fate_of(packet, &records),
-                None => first_fault_missing_in(&other.trace.records, &records),
+                None => first_fault_missing_in(&other.world.trace().records, &records),
             });
         }
     }

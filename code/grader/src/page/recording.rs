@@ -74,7 +74,7 @@ pub(super) fn record(scenario: &Scenario, run: &Run, part: &Part) -> Result<Reco
     match *part {
         Part::Breaking(ref guarantee) => breaking(scenario, run, guarantee),
         Part::Whole => {
-            let trace = run.report(scenario)?.trace;
+            let trace = run.played_trace(scenario)?;
             let length = length_without_repetitions(&trace.records);
             described(trace, length)
         }
@@ -107,7 +107,8 @@ pub(super) fn of_original(
     records: usize,
     guarantee: &str,
 ) -> Result<Recording, String> {
-    let (until, report) = (played(scenario, run, records)?.now(), run.report(original)?);
+    let until = played(scenario, run, records)?.now();
+    let report = run.verdict(original)?.report_as_planned(original);
     let remark = report
         .breaks(guarantee)
         .map(|_| "The original breaks this guarantee in this run, too.".into());
@@ -132,7 +133,7 @@ fn edited(scenario: &Scenario, run: &Run, records: usize) -> Result<Edited, Stri
 }
 
 fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording, String> {
-    let report = run.report(scenario)?;
+    let report = run.verdict(scenario)?.report_as_planned(scenario);
     let guarantee = most_telling(&report, guarantee).map_or(guarantee, |(it, _)| it.name);
     let (mut trace, mut violation) =
         Show { run, guarantee, events: None, colour: false }.played(scenario)?;

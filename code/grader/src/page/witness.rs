@@ -147,7 +147,7 @@ pub(super) fn answer(
             printing::begin_event(tell_printed);
             distsys::lines::follow_handlers(tell_handler);
             watch(tell_event);
-            let _ = run.permanently_broken(scenario);
+            let _ = run.verdict(scenario);
         }
         Question::Record(run, part) => tell(recording::record(scenario, &run, &part)),
         Question::RecordOriginal { run, records, guarantee } => {

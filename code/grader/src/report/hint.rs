@@ -55,7 +55,7 @@ impl Stuck<'_> {
 
 /// Describes the state of the node that goes wrong, or else the final states of the nodes.
 fn states(Stuck { scenario, guarantee, run, shown, .. }: Stuck) -> Result<String, String> {
-    let report = run.report(scenario)?;
+    let report = run.verdict(scenario)?.report_as_planned(scenario);
     let records = &report.trace.records;
     let last = shown.wrong_at.and(report.breaks(guarantee)).and_then(|it| it.records.iter().max());
     if let Some(record) = last.and_then(|&last| event_of(&report.trace, last as usize)) {
@@ -97,7 +97,8 @@ fn wanted(Stuck { template, step, shown, .. }: Stuck) -> String {
 }
 
 fn worked(Stuck { scenario, run, shown, .. }: Stuck, worked: Scenario) -> Result<Hint, String> {
-    let (mine, mut report) = (run.report(scenario)?.trace, run.report(&worked)?);
+    let mine = run.played_trace(scenario)?;
+    let mut report = run.verdict(&worked)?.report_as_planned(&worked);
     let is_same = report.broken().is_none() && decided(run, &mine) == decided(run, &report.trace);
     let opening = if is_same {
         // The run ends at the time at which the builder's nodes go wrong.
@@ -108,7 +109,7 @@ fn worked(Stuck { scenario, run, shown, .. }: Stuck, worked: Scenario) -> Result
         run.script.fates.clear();
         run.script.crashes.clear();
         run.script.torn.clear();
-        report = run.report(&worked)?;
+        report.trace = run.played_trace(&worked)?;
         "The worked solution has other packets and timers than yours, so it cannot repeat your run, and may\n\
          never get into the same situation. With the same requests, and only those faults that do not depend\n\
          on a packet or a timer, the worked solution does this:"

@@ -79,7 +79,7 @@ impl Show<'_> {
             return differs(scenario, self.run);
         }
         let Some(events) = self.events else {
-            let report = self.run.report(scenario)?;
+            let report = self.run.verdict(scenario)?.report_as_planned(scenario);
             let violation = most_telling(&report, self.guarantee).map(|(_, it)| it.clone());
             return Ok((report.trace, violation));
         };
@@ -142,7 +142,7 @@ pub(crate) fn is_unwritten(explanation: &str) -> bool {
 
 /// Runs the nodes twice. If the two traces differ, returns the first difference as a violation.
 fn differs(scenario: &Scenario, run: &Run) -> Result<(Trace<Text>, Option<Violation>), String> {
-    let (first, second) = (run.report(scenario)?.trace, run.report(scenario)?.trace);
+    let (first, second) = (run.played_trace(scenario)?, run.played_trace(scenario)?);
     let pairs = first.records.iter().zip(&second.records);
     let Some(at) = pairs.clone().position(|(a, b)| a != b) else { return Ok((first, None)) };
     let [once, again] = [&first, &second].map(|trace| {

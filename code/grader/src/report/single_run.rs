@@ -3,22 +3,19 @@
 use crate::solution::guard::{ANSWERS, LEADS, is_about_the_code};
 use crate::trials::assumptions::excuse;
 use crate::verdict::charges::judged;
-use crate::verdict::earliest::broken;
-use distsys::scenarios::{Guarantee, Run, Scenario};
+use crate::verdict::earliest::blamed;
+use distsys::scenarios::{Guarantee, Run, RunVerdict, Scenario};
 use distsys::spec::{Kind, Violation};
 use templates::Template;
 
-/// Returns the earliest guarantee that applies to a run and stays broken if the nodes get more time.
+/// Returns the first guarantee that a verdict blames and that a project owes in its run.
 pub fn first_broken(
     scenario: &Scenario,
-    run: &Run,
-    mut verdicts: Vec<(Guarantee, Option<Violation>)>,
+    verdict: &RunVerdict,
 ) -> Result<Option<(Guarantee, Violation)>, String> {
-    for name in broken(scenario, run)? {
-        if let Some((guarantee, violation)) = verdicts.iter_mut().find(|it| it.0.name == name)
-            && applies(scenario, run, guarantee)?
-        {
-            return Ok(Some(*guarantee).zip(violation.take()));
+    for guarantee in blamed(verdict) {
+        if applies(scenario, &verdict.run, &guarantee)? {
+            return Ok(Some(guarantee).zip(verdict.violation(guarantee.name).cloned()));
         }
     }
     Ok(None)

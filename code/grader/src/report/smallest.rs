@@ -38,13 +38,13 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
     trials.failing.push(trials.as_played(&best));
     // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.
     let stays_broken =
-        |run: &&Run| run.permanently_broken(scenario).ok().is_none_or(|it| it.contains(&guarantee));
+        |run: &&Run| run.verdict(scenario).ok().is_none_or(|it| it.violation(guarantee).is_some());
     let smallest = trials.failing.iter().rfind(stays_broken).unwrap_or(run).clone();
     // These few trials are worth their cost even if shrinking has used up the budget.
     trials.left = BUDGET;
     let mut fails = |run: &Run| {
         trials.play(run).is_some()
-            && run.permanently_broken(scenario).is_ok_and(|it| it.contains(&guarantee))
+            && run.verdict(scenario).is_ok_and(|it| it.violation(guarantee).is_some())
     };
     Ok(plainer(scenario, smallest, &mut fails))
 }

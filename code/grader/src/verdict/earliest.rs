@@ -1,9 +1,8 @@
-//! Orders the violations of a run, because the later ones are often consequences of the first.
+//! The violations of a run in the order of its verdict, with the grader's rule for those of one event.
 
 use crate::solution::guard::NO_PANIC;
-use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::scenarios::{AnyWorld, Guarantee, Run, RunVerdict, Scenario, moment};
 use distsys::sim::Move;
-use distsys::sim::trace::What;
 use distsys::spec::Kind;
 use std::collections::BTreeMap;
 use templates::{Judged, TEMPLATES};
@@ -13,41 +12,28 @@ use templates::{Judged, TEMPLATES};
 pub(crate) const UNDECIDED: &str = "check::undecided";
 
 /// Returns the safety guarantees that a world has broken, each with the record of the event that breaks it.
+#[expect(clippy::disallowed_methods, reason = "the inner loop of shrinking")]
 pub(crate) fn moments(world: &mut dyn AnyWorld) -> BTreeMap<&'static str, usize> {
-    let (verdicts, end) = (world.verdicts(false), world.records());
-    let trace = world.simulator().and_then(|it| it.trace.as_ref());
-    let event = |last: usize| {
-        let record = trace?.records.get(last)?;
-        let is_result = matches!(record.what, What::Deliver { .. } | What::Facts { .. });
-        record.cause.filter(|_| is_result).map(|cause| cause as usize)
-    };
-    let safety = verdicts.into_iter().filter(|(guarantee, _)| guarantee.kind == Kind::Safety);
-    let moments = safety.filter_map(|(guarantee, violation)| {
-        let last = violation?.records.iter().max().map_or(end, |&last| last as usize);
-        Some((guarantee.name, event(last).unwrap_or(last)))
-    });
-    moments.collect()
+    let safety = world.verdicts(false).into_iter().filter(|(it, _)| it.kind == Kind::Safety);
+    safety.filter_map(|(it, violation)| Some((it.name, moment(world, &it, &violation?)))).collect()
 }
 
-/// Returns the guarantees that stay broken if the nodes get more time: the earliest first, and liveness last. Within one
-/// event, a panic comes first, and then the guarantees that have a step of their own. The list may end in [`UNDECIDED`].
+/// Returns the guarantees that a verdict blames. Within one event, a panic comes first, and then the guarantees that have a
+/// step of their own.
+pub(crate) fn blamed(verdict: &RunVerdict) -> Vec<Guarantee> {
+    let mut blame = verdict.blame().to_vec();
+    blame.sort_by_key(|&(it, moment)| {
+        (moment, it != NO_PANIC, it.kind == Kind::Safety && !has_a_step(it.name))
+    });
+    blame.into_iter().map(|(guarantee, _)| guarantee).collect()
+}
+
+/// Plays a run, and returns the names of the guarantees that are [blamed]. The list may end in [`UNDECIDED`].
 pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, String> {
-    let mut world = scenario.open(run)?;
-    let is_over = run.finish(&mut *world).is_ok();
-    let outcomes = run.judge_by_premises(scenario, &mut *world, is_over)?;
-    let mut broken: Vec<_> =
-        outcomes.iter().filter(|(_, it)| it.is_broken()).map(|(it, _)| it.name).collect();
-    if broken.len() > 1 {
-        let mut world = scenario.open(run)?;
-        let _ = run.finish(&mut *world);
-        let moments = moments(&mut *world);
-        broken.sort_by_key(|name| match moments.get(name) {
-            Some(&moment) => (moment, *name != NO_PANIC.name, !has_a_step(name)),
-            None => (usize::MAX, true, true),
-        });
-    }
-    broken.extend(outcomes.iter().any(|(_, it)| it.is_undecided()).then_some(UNDECIDED));
-    Ok(broken.into_iter().map(str::to_string).collect())
+    let verdict = run.verdict(scenario)?;
+    let names = blamed(&verdict).into_iter().map(|it| it.name);
+    let undecided = verdict.is_undecided(|_| true).then_some(UNDECIDED);
+    Ok(names.chain(undecided).map(str::to_string).collect())
 }
 
 /// Returns the run up to the first event after which a safety guarantee is broken, if `cited` records are far more

@@ -56,7 +56,7 @@ impl Nodes {
                 // The result must not depend on which tasks this instance has played.
                 forget();
                 node::forget_exception();
-                let is_short = || run.report(&self.0).is_ok_and(|it| it.trace.records.len() < 30);
+                let is_short = || run.played_trace(&self.0).is_ok_and(|it| it.records.len() < 30);
                 // The shrinker would crash the nodes that have had no event yet, which only distracts.
                 if guarantee == grader::NO_PANIC.name && is_short() {
                     return Answer::Smallest(run.clone());
@@ -65,7 +65,7 @@ impl Nodes {
                 let answer = node::with_same_exception(answer);
                 LIMIT.set(u64::MAX);
                 let fails = |run: &Run| {
-                    run.permanently_broken(&self.0).is_ok_and(|it| it.contains(&&**guarantee))
+                    run.verdict(&self.0).is_ok_and(|it| it.violation(guarantee).is_some())
                 };
                 match answer {
                     Answer::Smallest(small) if !fails(&small) => Answer::Smallest(run.clone()),
@@ -122,9 +122,9 @@ pub(crate) fn retry(
 ) -> Result<Value, String> {
     let nodes = Nodes::of(project);
     let wanted = project.template.steps.get(step).ok_or("the step that failed is gone")?;
-    let mut verdicts = run.report(&nodes.0)?.verdicts;
-    verdicts.retain(|(it, _)| it.name == guarantee || *it == grader::NO_PANIC);
-    if first_broken(&nodes.0, &run, verdicts)?.is_none_or(|(it, _)| it.name != guarantee) {
+    let mut verdict = run.verdict(&nodes.0)?;
+    verdict.blame_only(|it| it.name == guarantee || *it == grader::NO_PANIC);
+    if first_broken(&nodes.0, &verdict)?.is_none_or(|(it, _)| it.name != guarantee) {
         return Ok(Value::Null);
     }
     let line = result(project.template, &StepResult { step, ..StepResult::default() }, &mut 0);
@@ -153,8 +153,9 @@ fn failed(
 /// Plays one run, and describes all of it.
 pub(crate) fn replay(project: Project, run: &Run) -> Result<Value, String> {
     let nodes = Nodes::of(project);
-    let mut report = run.report(&nodes.0)?;
-    let guarantee = first_broken(&nodes.0, run, report.verdicts)?.map_or("", |(it, _)| it.name);
+    let judged = run.verdict(&nodes.0)?;
+    let mut report = judged.report(&nodes.0);
+    let guarantee = first_broken(&nodes.0, &judged)?.map_or("", |(it, _)| it.name);
     let mut shown = nodes.show(run, guarantee)?;
     let (passed, verdict) = match (guarantee, report.error) {
         ("", None) => (true, kept(&nodes.0, run)?),
@@ -191,7 +192,7 @@ pub(crate) fn hint(
 /// handler.
 fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Result<Value, String> {
     let scenario = project.own();
-    let mut report = run.report(&scenario)?;
+    let mut report = run.verdict(&scenario)?.report_as_planned(&scenario);
     let last = shown.wrong_at.and(report.breaks(guarantee)).and_then(|it| it.records.iter().max());
     let told = most_telling(&report, guarantee).map_or(guarantee, |(it, _)| it.name);
     if let Some(&last) = last {

@@ -250,6 +250,7 @@ impl<'a> Guided<'a> {
 
     /// Returns the run if it goes wrong, both in this world and when it is replayed. Unless the world is played
     /// `to_the_end`, only safety is checked.
+    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     fn judge(
         &mut self,
         run: Run,
@@ -272,11 +273,9 @@ impl<'a> Guided<'a> {
             return Ok(None);
         }
         self.spent.all += world.moves().len() as u64;
-        let replay = || run.judge_under(self.scenario, run.circumstances(self.scenario)?);
-        match catch_unwind(AssertUnwindSafe(replay)) {
-            Ok(outcomes) => {
-                let mut broken = outcomes?.into_iter().filter(|(_, outcome)| outcome.is_broken());
-                Ok(broken.any(|(guarantee, _)| is_wanted(guarantee.name)).then_some(run))
+        match catch_unwind(AssertUnwindSafe(|| run.verdict(self.scenario))) {
+            Ok(verdict) => {
+                Ok(verdict?.blame().iter().any(|(it, _)| is_wanted(it.name)).then_some(run))
             }
             Err(_) => Ok(Some(run)),
         }

@@ -7,8 +7,7 @@ pub use targets::short_runs;
 use crate::generator::{adversarial_workload, drawn_workload, with_drawn_faults};
 use crate::{Guided, Rounds, Rule, Systematic, Tried};
 use contract::model::Timing;
-use properties::Kind;
-use scenarios::{Guarantee, Premise, Run, Scenario};
+use scenarios::{Circumstances, Guarantee, Run, RunVerdict, Scenario};
 use simulator::Allowed;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use targets::{Drawing, Targets};
@@ -98,6 +97,15 @@ impl Method {
 /// The run that goes wrong, if a search has found one. The error says that a run does not fit the scenario.
 type Found = Result<Option<Run>, String>;
 
+/// A run that goes wrong, as the search that has found it judges it.
+#[doc(hidden)]
+pub enum Find {
+    /// It breaks the guarantee that the verdict blames, or cannot be finished.
+    Judged(Box<RunVerdict>),
+    /// A node or a check panics in it.
+    Panics(Box<Run>),
+}
+
 /// Makes a run. It passes each version to its argument before it plays that.
 type Draw<'a> = &'a dyn Fn(&mut dyn FnMut(&dyn Fn() -> Run)) -> Result<Run, String>;
 
@@ -122,6 +130,8 @@ pub struct Search<'a> {
     /// The runs that it has judged itself, and their events. The aimed searches judge their own.
     judged: u64,
     events: u64,
+    /// The verdict on the run that it has found last.
+    verdict: Option<RunVerdict>,
     /// What it has tried so far, apart from the search in rounds.
     pub tried: Tried,
     /// The number of runs of the search in rounds. Most of them share their beginning with others.
@@ -170,6 +180,7 @@ impl<'a> Search<'a> {
             on_run,
             judged: 0,
             events: 0,
+            verdict: None,
             tried,
             reordered: 0,
             undecided: 0,
@@ -210,11 +221,21 @@ impl<'a> Search<'a> {
         self.first_of(Method::ALL, |search, method| search.play(method, budget))
     }
 
+    /// Searches with one of the methods that return a run, such as [`Search::play`], and returns that run with its verdict.
+    #[doc(hidden)]
+    pub fn find(&mut self, look: impl FnOnce(&mut Self) -> Found) -> Result<Option<Find>, String> {
+        let Some(run) = look(self)? else { return Ok(None) };
+        Ok(Some(match self.verdict.take() {
+            Some(verdict) => Find::Judged(Box::new(verdict)),
+            None => Find::Panics(Box::new(run)),
+        }))
+    }
+
     /// Tries one method, with its share of the budget.
     pub fn play(&mut self, method: Method, Budget { seeds, events }: Budget) -> Found {
         let runs = events / EVENTS_PER_RUN;
         let events = self.share_of(events);
-        let has_safety = !self.wanted_among(|it| it.kind == Kind::Safety).is_empty();
+        let has_safety = !self.aims(false).is_empty();
         let has_endless = has_safety && !self.targets.aimed.is_empty();
         let timely = match (self.targets.timely.is_empty(), has_endless) {
             (true, _) => 0,
@@ -281,9 +302,7 @@ impl<'a> Search<'a> {
             (std::mem::take(&mut self.targets.scripts), self.targets.seeded.clone());
         let repeated =
             seeds.into_iter().flat_map(|seed| seeded.iter().map(move |it| it.with_seed(seed)));
-        self.first_of(scripts.into_iter().chain(repeated), |search, run| {
-            search.judge(run, |_| true)
-        })
+        self.first_of(scripts.into_iter().chain(repeated), |search, run| search.judge(run, true))
     }
 
     /// Plays up to `most` variations of each scene, those with the fewest changes first.
@@ -301,7 +320,7 @@ impl<'a> Search<'a> {
             if scenario.model.timing == Timing::Synchronous && !run.stays_within(scenario)? {
                 return Ok(None);
             }
-            search.judge(run, |_| true)
+            search.judge(run, true)
         })
     }
 
@@ -375,39 +394,35 @@ impl<'a> Search<'a> {
             again.unwrap_or_else(|_| last.ok_or_else(|| "a run cannot be drawn".to_owned()))
         })?;
         // Such a run keeps neither the rates nor the times of a menu, and progress may rely on these.
-        let keeps_to_menu = self.keeps_to_menu();
-        self.judge(run, |it| !keeps_to_menu || it.kind == Kind::Safety)
+        self.judge(run, !self.keeps_to_menu())
     }
 
     /// Lets the guided search play this many events.
     pub fn aim(&mut self, events: u64) -> Found {
-        let wanted =
-            self.wanted_among(|it| self.targets.aims_at_progress || it.kind == Kind::Safety);
         // After a timely search, it must not repeat that one's runs.
         let seed = if self.targets.timely.is_empty() { self.seed } else { !self.seed };
-        self.guide(
-            Guided::new(self.scenario, self.targets.aimed.clone(), seed).only(wanted),
-            events,
-        )
+        let guided = Guided::new(self.scenario, self.targets.aimed.clone(), seed);
+        self.guide(guided, self.targets.aims_at_progress, events)
     }
 
     fn aim_in_time(&mut self, events: u64) -> Found {
         let Some(run) = self.targets.timely.first() else { return Ok(None) };
         let guided = Guided::new(self.scenario, [run.clone()], self.seed).until(run.faults.until);
-        self.guide(guided.only(self.wanted_among(|_| true)), events)
+        self.guide(guided, true, events)
     }
 
-    fn guide(&mut self, mut guided: Guided, events: u64) -> Found {
+    fn guide(&mut self, guided: Guided, judges_progress: bool, events: u64) -> Found {
+        let mut guided = guided.only(self.aims(judges_progress));
         let on_run = &mut self.on_run;
         let found =
             guided.search_aloud(events, &mut |run| on_run.iter_mut().for_each(|it| it(run)));
         self.tried = std::mem::take(&mut self.tried).merge(guided.tried);
-        found
+        self.with_verdict(found?, judges_progress)
     }
 
     /// Lets the search in rounds play this many events.
     pub fn reorder(&mut self, events: u64) -> Found {
-        let wanted = self.wanted_among(|it| it.kind == Kind::Safety);
+        let wanted = self.aims(false);
         let mut rounds =
             Rounds::new(self.scenario, self.targets.reordered.clone(), self.seed)?.only(wanted);
         if let Some(on_run) = &mut self.on_run {
@@ -415,43 +430,68 @@ impl<'a> Search<'a> {
         }
         let found = rounds.search(events);
         self.reordered += rounds.runs;
-        found
+        self.with_verdict(found?, false)
     }
 
-    /// Returns the wanted guarantees for an aimed search, which always brings faults.
-    fn wanted_among(&self, applies: impl Fn(&Guarantee) -> bool) -> Vec<&'static str> {
-        let scenario = self.scenario;
-        let survives_faults =
-            |it: &&Guarantee| scenario.premise(it.name) != Some(Premise::NoFaults);
-        let all = scenario.promises.iter().filter(survives_faults);
-        all.filter(|it| applies(it) && self.wants(it)).map(|it| it.name).collect()
+    /// Returns the wanted guarantees that apply to the runs of an aimed search, which always have faults.
+    fn aims(&self, judges_progress: bool) -> Vec<&'static str> {
+        let mut aimed = Circumstances::default();
+        aimed.has_faults = true;
+        let aimed = if judges_progress { aimed } else { aimed.for_safety_alone() };
+        let all = self.scenario.promises.iter();
+        let applying = all.filter(|it| self.scenario.excuse(it, aimed).is_none());
+        applying.filter(|it| self.wants(it)).map(|it| it.name).collect()
     }
 
     fn wants(&self, guarantee: &Guarantee) -> bool {
         self.wanted.as_ref().is_none_or(|all| all.contains(&guarantee.name))
     }
 
-    /// Plays and counts a run, and returns it if it goes wrong.
-    fn judge(&mut self, run: Run, applies: impl Fn(&Guarantee) -> bool) -> Found {
+    fn circumstances(&self, run: &Run, judges_progress: bool) -> Result<Circumstances, String> {
+        let circumstances = run.circumstances(self.scenario)?;
+        Ok(if judges_progress { circumstances } else { circumstances.for_safety_alone() })
+    }
+
+    /// Returns the find of an aimed search, and keeps the verdict on it.
+    fn with_verdict(&mut self, found: Option<Run>, judges_progress: bool) -> Found {
+        let Some(run) = found else { return Ok(None) };
+        let judge = || {
+            let circumstances = self.circumstances(&run, judges_progress)?;
+            let mut verdict = run.verdict_under(self.scenario, circumstances)?;
+            verdict.blame_only(|it| self.wants(it));
+            Ok::<_, String>(verdict)
+        };
+        self.verdict = catch_unwind(AssertUnwindSafe(judge)).ok().transpose()?;
+        Ok(Some(run))
+    }
+
+    /// Plays and counts a run. If it goes wrong, returns it, and keeps the verdict on it.
+    fn judge(&mut self, run: Run, judges_progress: bool) -> Found {
         if let Some(on_run) = &mut self.on_run {
             on_run(&run);
         }
+        self.verdict = None;
         let goes_wrong = catch_unwind(AssertUnwindSafe(|| {
             let mut world = self.scenario.open(&run)?;
-            let is_over = run.finish(&mut *world).is_ok();
+            let error = run.finish(&mut *world).err();
+            let is_over = error.is_none();
+            // The wait of a verdict does not count against the budget.
             self.tried.add(&mut *world);
             self.judged += 1;
             self.events += world.moves().len() as u64;
-            let mut outcomes = run.judge_by_premises(self.scenario, &mut *world, is_over)?;
-            outcomes.retain(|(it, _)| applies(it) && self.wants(it));
-            self.undecided += u64::from(outcomes.iter().any(|(_, it)| it.is_undecided()));
+            let circumstances = self.circumstances(&run, judges_progress)?;
+            let mut verdict =
+                RunVerdict::of(self.scenario, run.clone(), world, error, circumstances);
+            verdict.blame_only(|it| self.wants(it));
+            self.undecided += u64::from(verdict.is_undecided(|it| self.wants(it)));
             if !is_over {
                 self.unfinished.get_or_insert_with(|| run.clone());
             }
             // The generator may have given correct nodes more work than a run has room for.
             let is_endless =
                 !is_over && self.wanted.is_none() && run.version < scenarios::GENERATED;
-            Ok::<_, String>(is_endless || outcomes.iter().any(|(_, it)| it.is_broken()))
+            self.verdict = (is_endless || verdict.blamed().is_some()).then_some(verdict);
+            Ok::<_, String>(self.verdict.is_some())
         }));
         Ok(goes_wrong.unwrap_or(Ok(true))?.then_some(run))
     }

@@ -26,7 +26,7 @@ use execution::{Execution, STEP};
 use gaps::{Gap, Gaps};
 use promises::Promise;
 use round::{Odds, Round};
-use scenarios::{AnyWorld, Heal, Run, Scenario};
+use scenarios::{AnyWorld, Heal, Run, RunVerdict, Scenario};
 use simulator::erased::Erased;
 use simulator::{Fault, FaultMenu, Network, Rate, Script, Synchrony, World};
 use std::collections::BTreeSet;
@@ -280,6 +280,7 @@ impl<'a> Rounds<'a> {
     }
 
     /// Returns the run of a branch if it goes wrong, both here and in a replay.
+    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     fn judge(&mut self, mut branch: Branch) -> Result<Option<Run>, String> {
         let Some(world) = self.world.as_deref_mut() else { return Ok(None) };
         simulator(world)?.trace = branch.execution.world.trace.take();
@@ -297,12 +298,10 @@ impl<'a> Rounds<'a> {
         let end = catch_unwind(AssertUnwindSafe(|| run.finish(&mut *replay)));
         self.events += replay.moves().len() as u64;
         let has_failed = branch.execution.has_failed && !matches!(end, Ok(Ok(())));
-        let outcomes =
-            self.scenario.verdict(&mut *replay, false, run.circumstances(self.scenario)?);
-        let is_confirmed = outcomes.iter().any(|(guarantee, outcome)| {
-            outcome.is_broken() && broken.iter().any(|(suspected, _)| suspected == guarantee)
-        });
-        Ok((has_failed || is_confirmed).then_some(run))
+        let (circumstances, cut) = (run.circumstances(self.scenario)?, "only safety is judged");
+        let verdict = RunVerdict::of(self.scenario, run, replay, Some(cut.into()), circumstances);
+        let is_confirmed = broken.iter().any(|(it, _)| verdict.violation(it.name).is_some());
+        Ok((has_failed || is_confirmed).then_some(verdict.run))
     }
 }
 

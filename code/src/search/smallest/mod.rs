@@ -12,7 +12,7 @@ mod simplify;
 mod trials;
 mod whole;
 
-use scenarios::{AnyWorld, Report, Run, Scenario};
+use scenarios::{AnyWorld, Report, Run, RunVerdict, Scenario};
 use trials::Trials;
 
 /// Result of shrinking a run.
@@ -35,17 +35,42 @@ pub struct Smallest {
 /// seed. No single request, decision or node can be left out, unless the run would get longer than
 /// the first one or the search was cut off. If the first run was within the model of the scenario,
 /// so is the smallest, and likewise for the premise of the guarantee.
+#[expect(clippy::disallowed_methods, reason = "it is released with this report")]
 pub fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<(Run, Report), String> {
     let Smallest { run, .. } = shrink(scenario, run, guarantee)?;
     let report = run.report(scenario)?;
     Ok((run, report))
 }
 
+/// Shrinks the run of a verdict, and returns the verdict on the smallest run found, which blames the same guarantee. Returns
+/// `None` if the verdict blames none, or if every smaller run keeps it.
+#[doc(hidden)]
+pub fn smaller_verdict(
+    scenario: &Scenario,
+    verdict: &RunVerdict,
+) -> Result<Option<RunVerdict>, String> {
+    let Some(blamed) = verdict.blamed() else { return Ok(None) };
+    // Trials that do not wait are much faster, but they may end at a run that is merely slow.
+    for waits in [false, true] {
+        // The violation may happen only during the wait.
+        let Ok(trials) = Trials::new(scenario, &verdict.run, blamed.name, waits) else { continue };
+        let run = shrunk(trials)?.run;
+        let mut circumstances = run.circumstances(scenario)?.of_shrunk_run();
+        circumstances.against_liveness = verdict.circumstances.against_liveness;
+        let mut smaller = run.verdict_under(scenario, circumstances)?;
+        smaller.blame_only(|it| *it == blamed);
+        if smaller.blamed().is_some() {
+            return Ok(Some(smaller));
+        }
+    }
+    Ok(None)
+}
+
 /// Like [`smallest`], but returns the cost of the search instead of a report.
 ///
 /// The result is deterministic. Fails if the run does not fit the scenario, or keeps the guarantee.
 pub fn shrink(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Smallest, String> {
-    shrunk(Trials::new(scenario, run, guarantee)?)
+    shrunk(Trials::new(scenario, run, guarantee, false)?)
 }
 
 /// Like [`shrink`], but accepts a smaller run only if the `correct` scenario keeps the guarantee in
@@ -56,7 +81,7 @@ pub fn shrink_beside(
     run: &Run,
     guarantee: &str,
 ) -> Result<Smallest, String> {
-    shrunk(Trials::new(scenario, run, guarantee)?.beside(Some(correct)))
+    shrunk(Trials::new(scenario, run, guarantee, false)?.beside(Some(correct)))
 }
 
 /// Plays a run. If it fails in the wanted way, returns the number of records that this takes, and the world.
@@ -72,7 +97,7 @@ impl Smallest {
         guarantee: &'a str,
         play: &'a mut Play<'a>,
     ) -> Result<Smallest, String> {
-        let mut trials = Trials::new(scenario, run, guarantee)?;
+        let mut trials = Trials::new(scenario, run, guarantee, false)?;
         trials.play = Some(play);
         shrunk(trials)
     }

@@ -29,6 +29,8 @@ pub(super) struct Trials<'a> {
     /// The smallest run so far.
     pub(super) best: Run,
     guarantee: &'a str,
+    /// Whether a run goes on for as long as a verdict would wait.
+    waits: bool,
     promised: bool,
     /// Whether the first run meets the premise of the guarantee.
     is_obliged: bool,
@@ -54,10 +56,11 @@ impl<'a> Trials<'a> {
         scenario: &'a Scenario,
         run: &Run,
         guarantee: &'a str,
+        waits: bool,
     ) -> Result<Self, String> {
         let nodes = scenario.parameters(&run.parameters)?.nodes();
         let mut world = scenario.open(run)?;
-        let over = run.finish(&mut *world).is_ok();
+        let over = finish(run, &mut *world, waits);
         if world.breaks(guarantee, over).is_none() {
             return Err(format!("this run of {} satisfies {guarantee}", scenario.name));
         }
@@ -67,6 +70,7 @@ impl<'a> Trials<'a> {
             play: None,
             best: run.clone(),
             guarantee,
+            waits,
             promised: run.promised(scenario, nodes),
             is_obliged: is_obliged(scenario, run, guarantee),
             whole: Whole::needed(scenario, run, &mut *world, guarantee),
@@ -154,7 +158,7 @@ impl<'a> Trials<'a> {
         }
         let mut world = self.scenario.open(run).ok()?;
         world.limit(most);
-        let over = run.finish(&mut *world).is_ok();
+        let over = finish(run, &mut *world, self.waits);
         let length = world.records();
         self.tried += 1;
         self.left = self.left.saturating_sub(length as u64);
@@ -194,17 +198,27 @@ impl<'a> Trials<'a> {
     }
 }
 
+/// Plays a run, and returns whether it is over.
+fn finish(run: &Run, world: &mut dyn AnyWorld, waits: bool) -> bool {
+    let is_over = run.finish(world).is_ok();
+    if is_over && waits {
+        // A wait that is cut off leaves the violation as it is.
+        let _ = run.wait_in_vain(world);
+    }
+    is_over
+}
+
 /// Returns whether the run is small enough to be remembered.
 fn is_small(run: &Run) -> bool {
     let Script { fates, choices, timers, .. } = &run.script;
     fates.len() + choices.len() + timers.len() <= MOST_REMEMBERED
 }
 
-/// Returns whether a run meets the premise of the guarantee. Shrinking makes every run calm, so timers need not be fair.
+/// Returns whether a run meets the premise of the guarantee.
 fn is_obliged(scenario: &Scenario, run: &Run, guarantee: &str) -> bool {
     let promise = scenario.promises.iter().find(|promise| promise.name == guarantee);
-    run.circumstances(scenario).is_ok_and(|mut circumstances| {
-        circumstances.is_calm = false;
-        promise.is_none_or(|promise| scenario.excuse(promise, circumstances).is_none())
+    run.circumstances(scenario).is_ok_and(|circumstances| {
+        promise
+            .is_none_or(|promise| scenario.excuse(promise, circumstances.of_shrunk_run()).is_none())
     })
 }

@@ -1,7 +1,7 @@
 //! What shrinking must leave in a run. An owner's guarantee may take it for granted that all nodes take part, or that the
 //! whole workload is there, and would then fail in a smaller run that shows no bug.
 
-use scenarios::{AnyWorld, Run, Scenario};
+use scenarios::{AnyWorld, Circumstances, Run, Scenario};
 use simulator::{Script, What};
 
 #[derive(Clone, Copy, Default)]
@@ -25,7 +25,9 @@ impl Whole {
         }
         let without = (0..world.requests()).collect();
         let idle = run.clone().with_script(Script { without, ..Script::calm() });
-        let holds = idle.broken(scenario).is_ok_and(|broken| !broken.contains(&guarantee));
+        let holds = idle
+            .verdict_under(scenario, Circumstances::default())
+            .is_ok_and(|it| it.violation(guarantee).is_none());
         let whole = Whole::of(world);
         if holds { Whole { requests: 0, ..whole } } else { whole }
     }

@@ -222,6 +222,7 @@ impl Systematic {
 /// Returns the run with its report. Faults aimed at a leader are replaced by those that they
 /// became. Only then does every recovery have a name, and further changes do not move the faults to
 /// other nodes.
+#[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
 fn settled(scenario: &Scenario, run: &Run, nodes: u32) -> Result<(Run, Report), String> {
     let (plan, report) = (run.plan(nodes), run.report(scenario)?);
     if !plan.iter().any(|(_, fault)| matches!(fault, Fault::AtLeader(..))) {

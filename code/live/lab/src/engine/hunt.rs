@@ -5,7 +5,7 @@ use crate::model::lab::Lab;
 use crate::model::search::{Aim, Aimed, Hunt, Zoo};
 use crate::model::state::State;
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::{Search, Tried, smallest};
+use distsys::search::{Find, Search, Tried, smaller_verdict};
 
 const SEEDS_OF_MENUS_ALONE: u64 = 20;
 
@@ -26,22 +26,23 @@ impl Chapter {
         let Hunt { lab, scenario, from, seeds } = hunt;
         let lab = self.lab(lab)?;
         let scenario = self.scenario(scenario)?;
-        let safe_to_show = |run: &Run| {
-            let report = run.report(&scenario).ok();
-            report.is_some_and(|it| it.promised && it.error.is_none() && it.broken().is_some())
-                && lab.state(run.clone()).check(self).is_ok()
+        let safe_to_show = |find: Find| {
+            let Find::Judged(verdict) = find else { return None };
+            let is_fair =
+                verdict.error.is_none() && verdict.run.stays_within(&scenario) == Ok(true);
+            Some(lab.state(verdict.run)).filter(|state| is_fair && state.check(self).is_ok())
         };
         let names = scenario.promises.iter().map(|it| it.name);
         let mut search = Search::among(&scenario, self.hunts(lab, &scenario))?.only(names);
         for seed in *from..from.saturating_add(*seeds) {
-            let mut found = search.repeat([seed])?.filter(safe_to_show);
+            let mut found = search.find(|it| it.repeat([seed]))?.and_then(safe_to_show);
             // The runs of menus are shorter and easier to read, so the generator joins in only after some of them.
             if found.is_none() && seed >= SEEDS_OF_MENUS_ALONE && scenario.setting().named.is_none()
             {
-                found = search.draw([seed])?.filter(safe_to_show);
+                found = search.find(|it| it.draw([seed]))?.and_then(safe_to_show);
             }
-            if let Some(run) = found {
-                return Ok(Some(lab.state(run)));
+            if found.is_some() {
+                return Ok(found);
             }
         }
         Ok(None)
@@ -69,10 +70,11 @@ impl Chapter {
     fn smallest(&self, state: &State) -> Result<State, String> {
         state.check(self)?;
         let scenario = self.scenario(&state.run.subject)?;
-        let report = state.run.report(&scenario)?;
-        let (guarantee, _) = report.broken().ok_or("this run breaks no guarantee")?;
-        let (run, _) = smallest(&scenario, &state.run, guarantee.name)?;
-        Ok(self.lab(&state.lab)?.state(run))
+        let circumstances = state.run.circumstances(&scenario)?.of_shrunk_run();
+        let verdict = state.run.verdict_under(&scenario, circumstances)?;
+        verdict.blamed().ok_or("this run breaks no guarantee")?;
+        let smallest = smaller_verdict(&scenario, &verdict)?.unwrap_or(verdict);
+        Ok(self.lab(&state.lab)?.state(smallest.run))
     }
 }
 

@@ -8,7 +8,7 @@ use crate::model::played::{Played, proof};
 use crate::model::state::State;
 use crate::model::typed::{excerpt, last_shift};
 use distsys::node::{MILLIS, Time};
-use distsys::scenarios::{Guarantee, Run, Scenario};
+use distsys::scenarios::{Guarantee, Outcome, Run, RunVerdict, Scenario};
 use distsys::sim::{Rate, Text, Trace, What};
 use distsys::spec::Violation;
 use std::cell::{OnceCell, RefCell};
@@ -109,7 +109,10 @@ impl State {
         let (by_hand, pending) = (self.is_by_hand(), world.pending());
         let by_itself = !by_hand && self.typed.is_none();
         let over = trouble.is_none() && (by_itself || pending.is_empty());
-        let mut verdicts = world.verdicts(over);
+        let circumstances = self.circumstances(&run, scenario, (now, player.since > 0))?;
+        let unfinished = (!over).then(|| "the run is not over".to_string());
+        let verdict = RunVerdict::of(scenario, run, player.world, unfinished, circumstances);
+        let (world, mut verdicts) = (&*verdict.world, Outcome::decided(verdict.before_excuses()));
         let anchor = window.anchor.min(records);
         let (mut trace, places) = edits
             .unwrap_or_else(|| (world.beginning(window.length(anchor, &verdicts)), Vec::new()));
@@ -140,7 +143,7 @@ impl State {
             proven_at,
             texts,
             is_interleaved,
-            assumptions: Assumptions::of(self, &run, scenario, (now, player.since > 0))?,
+            assumptions: Assumptions::of(scenario, verdict.circumstances),
             idles: idle.is_some(),
             goes_on: by_itself
                 && idle.is_none()

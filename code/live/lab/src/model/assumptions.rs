@@ -2,10 +2,9 @@
 
 use crate::model::state::State;
 use distsys::node::Time;
-use distsys::scenarios::{Circumstances, Guarantee, Run, Scenario};
-use distsys::sim::fault::in_order;
+use distsys::scenarios::{Circumstances, Guarantee, Premise, Run, Scenario};
+use distsys::sim::EventId;
 use distsys::sim::hand::Move;
-use distsys::sim::{EventId, Fault};
 use distsys::spec::Kind;
 
 /// The assumptions that a run violates, each as a clause that follows "because".
@@ -15,40 +14,53 @@ pub struct Assumptions {
     pub safety: Option<&'static str>,
     /// Of liveness.
     pub liveness: Option<&'static str>,
-    /// The guarantees whose checks cannot see that a reader has changed the timing.
-    ruled_out: Vec<&'static str>,
+    /// The guarantees whose premises the run does not meet, each with a sentence about that.
+    ruled_out: Vec<(&'static str, String)>,
 }
 
-impl Assumptions {
+impl State {
     /// Examines the run of this state, which ends at `end`, and whose beginning may be abridged.
-    pub(crate) fn of(
-        state: &State,
+    pub(crate) fn circumstances(
+        &self,
         run: &Run,
         scenario: &Scenario,
         (end, is_abridged): (Time, bool),
-    ) -> Result<Self, String> {
-        let nodes = scenario.parameters(&run.parameters)?.nodes();
-        let run = state.with_moves(run, nodes, end);
-        let faults = run.plan(nodes);
+    ) -> Result<Circumstances, String> {
+        let run = self.with_moves(run, scenario.parameters(&run.parameters)?.nodes(), end);
         let retimes = |(_, action): (Time, &Move)| {
             matches!(
                 action,
                 Move::Delay(..) | Move::Take(EventId::Timer { .. } | EventId::Packet(_))
             )
         };
-        let is_retimed = state.moves(end).any(retimes);
-        let is_synchronous = scenario.model.timing == distsys::model::Timing::Synchronous;
-        let of_time =
-            (is_retimed && is_synchronous).then_some("the algorithm assumes a bound on delays");
-        let lasting = if state.is_directed() { lasting_fault(&faults) } else { None };
-        let in_model = run.circumstances_in_model(scenario)?;
-        let safety = in_model.excuse(Kind::Safety, None).or(of_time);
-        let liveness = safety.or(lasting).or(in_model.excuse(Kind::Liveness, None));
-        let mut timing = Circumstances::default();
-        timing.is_retimed = is_retimed || is_abridged;
-        let excused = scenario.promises.iter().filter(|it| scenario.excuse(it, timing).is_some());
-        let ruled_out = excused.map(|guarantee| guarantee.name).collect();
-        Ok(Assumptions { safety, liveness, ruled_out })
+        let is_retimed = self.moves(end).any(retimes);
+        let mut circumstances =
+            run.circumstances_by_hand(scenario, is_retimed, self.is_directed())?;
+        // The checks cannot see the timing of the part that is forgotten.
+        circumstances.is_retimed |= is_abridged;
+        Ok(circumstances)
+    }
+}
+
+impl Assumptions {
+    /// Returns the assumptions that a run violates in these circumstances.
+    pub(crate) fn of(scenario: &Scenario, circumstances: Circumstances) -> Self {
+        let unmet = |guarantee: &Guarantee| {
+            let premise = scenario.premise(guarantee.name)?;
+            let reason = premise.unmet_in(circumstances)?;
+            let sentence = match premise {
+                Premise::NoFaults | Premise::UsualTiming => {
+                    "applies only to runs without faults".into()
+                }
+                _ => format!("not guaranteed, because {reason}"),
+            };
+            Some((guarantee.name, sentence))
+        };
+        Assumptions {
+            safety: circumstances.excuse(Kind::Safety, None),
+            liveness: circumstances.excuse(Kind::Liveness, None),
+            ruled_out: scenario.promises.iter().filter_map(unmet).collect(),
+        }
     }
 
     /// Returns the assumption of this guarantee that the run violates.
@@ -56,31 +68,8 @@ impl Assumptions {
         if guarantee.kind == Kind::Safety { self.safety } else { self.liveness }
     }
 
-    /// Whether the guarantee is about other runs than this one.
-    pub(crate) fn rule_out(&self, guarantee: &Guarantee) -> bool {
-        self.ruled_out.contains(&guarantee.name)
-    }
-}
-
-/// Names a cut or a pause that does not end.
-fn lasting_fault(faults: &[(Time, Fault)]) -> Option<&'static str> {
-    let (mut cuts, mut paused) = (Vec::new(), Vec::new());
-    for (_, fault) in in_order(faults) {
-        match fault {
-            Fault::Cut(from, to) => {
-                cuts.extend(from.iter().flat_map(|a| to.iter().map(move |b| (a, b))))
-            }
-            Fault::Heal(from, to) => cuts.retain(|(a, b)| !from.contains(a) || !to.contains(b)),
-            Fault::Pause(node) => paused.push(node),
-            Fault::Resume(node) | Fault::Crash(node) => paused.retain(|it| *it != node),
-            _ => {}
-        }
-    }
-    if !cuts.is_empty() {
-        Some("a link is cut")
-    } else if !paused.is_empty() {
-        Some("a node is paused")
-    } else {
-        None
+    /// Says why the guarantee is about other runs than this one, if it is.
+    pub(crate) fn rule_out(&self, guarantee: &Guarantee) -> Option<String> {
+        self.ruled_out.iter().find(|(name, _)| *name == guarantee.name).map(|(_, why)| why.clone())
     }
 }

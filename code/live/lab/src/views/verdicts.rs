@@ -69,8 +69,8 @@ pub(crate) fn judged(
         match result {
             None => judged("open", Some("checked when the run is over".to_string()), None),
             Some(None) => judged("kept", None, Some(if is_liveness { end } else { 0 })),
-            Some(Some(_)) if played.assumptions.rule_out(guarantee) => {
-                judged("open", Some("applies only to runs without faults".to_string()), None)
+            Some(Some(_)) if played.assumptions.rule_out(guarantee).is_some() => {
+                judged("open", played.assumptions.rule_out(guarantee), None)
             }
             Some(Some(violation)) => {
                 let explanation = if lab.typed {
