@@ -6,8 +6,8 @@ use crate::hand_over;
 use contract::layer::{Layer, NodeId, Time, Value};
 use harness::{Harness, Interface, Setup};
 use scenarios::{Definition, Draw, Obligation};
-use simulator::TraceOf;
 use simulator::erased::{AnyValue, Erased};
+use simulator::{Allowed, TraceOf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -39,10 +39,13 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         );
         let (usual, draws) = (definition.setting.fewest, definition.workload.is_some());
         let harness = Harness::<Erased>::of(erased(definition)).without_scenario();
-        let Algorithm { node, workload, faults, includes_model, quick_runs: runs, .. } = self;
+        let Algorithm { node, workload, faults, includes_model, quick_runs: runs, model, .. } =
+            self;
         let setup = move |nodes, seed, has_workload: bool| {
             let requests = if has_workload { erased_requests(workload(nodes)) } else { Vec::new() };
+            // The nodes have lost their model with their type.
             Setup::new(seed, vec![node(nodes); nodes as usize])
+                .allowing(|it| *it = Allowed::by(model))
                 .with_requests(requests)
                 .with_menu(&menu.for_seed(seed))
         };
