@@ -13,6 +13,7 @@ mod grading;
 mod lab;
 mod old_names;
 mod one_search;
+mod one_verdict;
 mod sizes;
 mod starters;
 mod swarm;
