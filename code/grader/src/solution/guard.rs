@@ -196,6 +196,7 @@ fn leaderless(world: &dyn AnyWorld, over: bool) -> Option<Violation> {
     Some(Violation { explanation, records: Vec::new() })
 }
 
+#[expect(clippy::disallowed_methods, reason = "the checks from which a verdict is made")]
 impl AnyWorld for Watched {
     fn plan_further(&mut self, at: Time, event: distsys::scenarios::Further) -> Result<(), String> {
         self.world.plan_further(at, event)

@@ -32,7 +32,7 @@ pub fn watched(mut scenario: Scenario) -> Scenario {
 
 /// Does the same as [`watched`] for a scenario of this template that already has the template's model.
 pub fn watched_as(template: &Template, scenario: Scenario) -> Scenario {
-    let mut scenario = (Trials::of(template.name).graded)(scenario);
+    let mut scenario = (Trials::of(template.name).graded)(scenario).with_safety_as_planned();
     // The nodes of a project keep the letters of its README, because a node can have several roles in the grader's runs.
     if Template::of_problem(template.name).is_none() {
         scenario.style.names.clear();
@@ -55,6 +55,6 @@ mod tests {
     fn an_algorithm_without_elections_needs_no_leader() {
         let detector = scenarios().into_iter().find(|it| it.name == "failure-detector").unwrap();
         let detector = watched(detector);
-        assert_eq!(Run::new(&detector, 1).broken(&detector), Ok(Vec::new()));
+        assert_eq!(Run::new(&detector, 1).verdict(&detector).unwrap().blamed(), None);
     }
 }

@@ -171,7 +171,7 @@ fn play_method(
         // The generator may give correct nodes more work than a run has room for.
         Some(run) if run.version < GENERATED => Err(format!(
             "a run cannot be finished: {}",
-            run.report(scenario)?.error.unwrap_or_default()
+            run.verdict(scenario)?.error.unwrap_or_default()
         )),
         _ => found_nothing(search),
     };

@@ -28,6 +28,7 @@ impl World {
     }
 }
 
+#[expect(clippy::disallowed_methods, reason = "the checks from which a verdict is made")]
 impl AnyWorld for World {
     fn outcomes(&self, over: bool) -> Outcomes {
         let mut outcomes = self.world.outcomes(over);
