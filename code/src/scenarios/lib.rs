@@ -100,9 +100,10 @@ mod run;
 mod run_verdict;
 mod seeds;
 #[cfg(feature = "crdt")]
-pub mod shared_data;
+pub mod settling;
 #[cfg(feature = "crdt")]
-pub mod shared_guarantees;
+pub mod shared_data;
+mod shared_guarantees;
 #[cfg(feature = "spanner")]
 pub mod spanner;
 #[cfg(feature = "replication")]

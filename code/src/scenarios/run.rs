@@ -75,6 +75,9 @@ impl Heal {
     }
 }
 
+/// Plays a world up to a time, and returns whether its run is over early.
+type Stage<'a> = &'a mut dyn FnMut(&mut dyn AnyWorld, Time) -> Result<bool, String>;
+
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -328,6 +331,15 @@ impl Run {
 
     /// Executes events until the run is over.
     pub fn finish(&self, world: &mut dyn AnyWorld) -> Result<(), String> {
+        self.finish_in_stages(world, &mut |world, end| world.finish(end).map(|()| false))
+    }
+
+    /// Lets `play` execute the events up to the end of each stage, until the run is over or `play` returns true.
+    pub(crate) fn finish_in_stages(
+        &self,
+        world: &mut dyn AnyWorld,
+        play: Stage,
+    ) -> Result<(), String> {
         let (healed, bound) = self.end(world);
         let mut latest = healed.saturating_add(bound);
         let mut end = healed;
@@ -335,7 +347,9 @@ impl Run {
         loop {
             let delivered = world.delivered();
             end = end.saturating_add(patience).min(latest);
-            world.finish(end)?;
+            if play(world, end)? {
+                return Ok(());
+            }
             if let Some(arrival) = self.last_scripted_arrival(world) {
                 (end, latest) = (arrival, latest.max(arrival.saturating_add(bound)));
             } else if world.pending().is_empty() || world.delivered() == delivered || end == latest

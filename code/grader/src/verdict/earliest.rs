@@ -30,10 +30,14 @@ pub(crate) fn blamed(verdict: &RunVerdict) -> Vec<Guarantee> {
 
 /// Plays a run, and returns the names of the guarantees that are [blamed]. The list may end in [`UNDECIDED`].
 pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, String> {
-    let verdict = run.verdict(scenario)?;
-    let names = blamed(&verdict).into_iter().map(|it| it.name);
+    Ok(names(&run.verdict(scenario)?))
+}
+
+/// Returns what [`broken`] does, for a verdict.
+pub(crate) fn names(verdict: &RunVerdict) -> Vec<String> {
+    let names = blamed(verdict).into_iter().map(|it| it.name);
     let undecided = verdict.is_undecided(|_| true).then_some(UNDECIDED);
-    Ok(names.chain(undecided).map(str::to_string).collect())
+    names.chain(undecided).map(str::to_string).collect()
 }
 
 /// Returns the run up to the first event after which a safety guarantee is broken, if `cited` records are far more

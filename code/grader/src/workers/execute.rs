@@ -6,7 +6,7 @@ use crate::report::smallest::smallest;
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::solution::limits;
 use crate::trials::{Trials, drawn::ALOUD};
-use crate::verdict::earliest::broken;
+use crate::verdict::earliest::{broken, names};
 use crate::verdict::task::{Answer, Task};
 use distsys::node::ms;
 use distsys::scenarios::{GENERATED, Run, Scenario};
@@ -16,6 +16,9 @@ use distsys::sim::{EventId, Move};
 /// Stands for the template in a [`Task::Steer`] of a scenario without a project. The task then plays one method of its
 /// [`Search`], and its situation is the index of that method.
 pub(crate) const NO_PROJECT: &str = "no project";
+
+/// One in this many drawn runs goes on even if its nodes have settled, because a node may count ticks up to a long timeout.
+const WHOLE_RUNS: u64 = 16;
 
 impl Task {
     /// Limits the processor time of this process for the task.
@@ -58,7 +61,11 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
         }
         Task::Vary { run, most, judged } => {
             let searching = Searching { scenario, judged, is_aloud: true, on_progress };
-            searching.answer(|it| Search::among(it, vec![run]), |it| it.vary(most), found_nothing)
+            searching.answer(
+                |it| Ok(Search::among(it, vec![run])?.ending_once_settled()),
+                |it| it.vary(most),
+                found_nothing,
+            )
         }
         Task::Aim { runs, seed, events, judged, is_aloud } => {
             let searching = Searching { scenario, judged, is_aloud, on_progress };
@@ -118,8 +125,10 @@ fn steer(
         situation.steer(scenario, number, on_run)?
     };
     on_progress(Answer::Trying(run.clone()));
-    let broken = broken(scenario, &run)?;
-    Ok(Answer::Steered { run, is_reached, broken })
+    let is_whole = (number + 1).is_multiple_of(WHOLE_RUNS);
+    let verdict =
+        if is_whole { run.verdict(scenario)? } else { run.verdict_once_settled(scenario)? };
+    Ok(Answer::Steered { run, is_reached, broken: names(&verdict) })
 }
 
 /// A task that lets a search look for a violation of the `judged` guarantees.

@@ -7,7 +7,7 @@ pub use targets::short_runs;
 use crate::generator::{adversarial_workload, drawn_workload, with_drawn_faults};
 use crate::{Guided, Rounds, Rule, Systematic, Tried};
 use contract::model::Timing;
-use scenarios::{Circumstances, Guarantee, Run, RunVerdict, Scenario};
+use scenarios::{AnyWorld, Circumstances, Guarantee, Run, RunVerdict, Scenario};
 use simulator::Allowed;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use targets::{Drawing, Targets};
@@ -127,6 +127,7 @@ pub struct Search<'a> {
     wanted: Option<Vec<&'a str>>,
     seed: u64,
     on_run: Option<&'a mut dyn FnMut(&Run)>,
+    finish: fn(&Run, &mut dyn AnyWorld) -> Result<(), String>,
     /// The runs that it has judged itself, and their events. The aimed searches judge their own.
     judged: u64,
     events: u64,
@@ -178,6 +179,7 @@ impl<'a> Search<'a> {
             wanted,
             seed,
             on_run,
+            finish: Run::finish,
             judged: 0,
             events: 0,
             verdict: None,
@@ -204,6 +206,13 @@ impl<'a> Search<'a> {
     #[must_use]
     pub fn reporting(self, on_run: &'a mut dyn FnMut(&Run)) -> Self {
         Search { on_run: Some(on_run), ..self }
+    }
+
+    /// Ends each run that it judges itself as soon as the nodes have settled.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ending_once_settled(self) -> Self {
+        Search { finish: Run::finish_once_settled, ..self }
     }
 
     /// Returns the number of runs that have been judged so far.
@@ -473,7 +482,7 @@ impl<'a> Search<'a> {
         self.verdict = None;
         let goes_wrong = catch_unwind(AssertUnwindSafe(|| {
             let mut world = self.scenario.open(&run)?;
-            let error = run.finish(&mut *world).err();
+            let error = (self.finish)(&run, &mut *world).err();
             let is_over = error.is_none();
             // The wait of a verdict does not count against the budget.
             self.tried.add(&mut *world);
