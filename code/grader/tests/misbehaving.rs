@@ -6,6 +6,8 @@
 
 #[path = "misbehaving/reports.rs"]
 mod reports;
+#[path = "misbehaving/wasteful.rs"]
+mod wasteful;
 
 use distsys::facts::{LEADER, ROLE};
 use distsys::layer::*;
@@ -125,7 +127,7 @@ fn slow(nodes: u32) -> Fifo<String> {
 
 fn main() -> ExitCode {
     if let Ok(which) = std::env::var(WHICH) {
-        if let Some(scenario) = reports::scenario(&which) {
+        if let Some(scenario) = reports::scenario(&which).or_else(|| wasteful::scenario(&which)) {
             return grader::run(scenario);
         }
         match which.as_str() {
@@ -166,7 +168,7 @@ fn main() -> ExitCode {
     let kinds = &KINDS[..if thorough { 11 } else { 9 }];
     let mut names: Vec<_> = kinds.iter().map(|(kind, ..)| name_of(kind)).collect();
     names.dedup();
-    let others = || OTHERS.iter().chain(reports::TESTS);
+    let others = || OTHERS.iter().chain(reports::TESTS).chain(wasteful::TESTS);
     let names: Vec<_> = names.iter().map(String::as_str).chain(others().map(|it| it.0)).collect();
     let selected = shell::selected_tests(&names, std::env::args_os().skip(1));
     let mut passes = true;

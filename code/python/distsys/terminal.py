@@ -7,6 +7,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
@@ -24,6 +25,8 @@ from .report import Report
 
 #: The greatest number of lines of a report. The line of its step and its footer fill a screen of 60.
 _LINES = 51
+#: The seconds between two lines of progress where a line cannot be replaced. `progress.rs` has the same.
+_PLAIN = 10
 
 
 def main(node: type[Node], arguments: list[str], on_verdict: Callable[[str], None] = lambda _: None) -> int:
@@ -60,6 +63,8 @@ class Terminal:
         self.steps: list[str] = []
         self.judged = 0
         self.status = ""
+        #: When the current step began, and when its progress was last printed as a plain line.
+        self.began = self.printed = time.monotonic()
 
     def run(self, arguments: list[str]) -> int:
         """Does what the options ask for, and returns the exit status."""
@@ -217,9 +222,10 @@ class Terminal:
                 self.steps = steps
                 self._print(f"{title}, in {len(steps)} steps\n")
             case ["progress", done, total]:
-                self._show_status(f"  {self.judged + 1}. {self.steps[self.judged]}: {100 * done // total} %")
+                self._show_progress(f"{self.judged + 1}. {self.steps[self.judged]}", done, total)
             case ["step", self.judged, _, line, _]:
                 self.judged += 1
+                self.began = self.printed = time.monotonic()
                 self._print(line)
             case ["step", _, _, line, _] if self.judged == len(self.steps):
                 # The last step has found a run that fails an earlier one.
@@ -248,6 +254,12 @@ class Terminal:
             part = f" (the last {room} lines)" if room < len(printed) else ""
             text += "\n".join([f"\n\nYour code prints in {run} run{part}:", *printed[-room:]])
         self._print(text)
+
+    def _show_progress(self, step: str, done: int, total: int) -> None:
+        self._show_status(f"  {step}: {100 * done // total} %")
+        if not self.is_terminal and (now := time.monotonic()) >= self.printed + _PLAIN:
+            self.printed = now
+            print(f"{step}: {done} of {total} after {now - self.began:.0f} s", file=sys.stderr, flush=True)
 
     def _show_status(self, status: str) -> None:
         """Replaces the last line of a terminal."""

@@ -51,8 +51,7 @@ pub(super) fn echoes(mut draft: Draft) -> Result<Run, String> {
 /// Restarts a node in the middle of an operation, and again when the others have asked it about that. Then all old packets
 /// arrive once more. Meanwhile, one further node hears nothing, so that it can still be told something else.
 pub(super) fn relapse(mut draft: Draft) -> Result<Run, String> {
-    let requests = 1 + draft.rng.index(2);
-    draft.keep_requests(requests);
+    draft.keep_requests(1);
     let probe = draft.probe(draft.end() + MOMENT)?;
     let start = draft.time_before(draft.requests.len().min(1));
     let is_work = |it: &Packet| it.arrived.is_some() && (start..probe.last_work).contains(&it.sent);

@@ -21,6 +21,8 @@ pub(super) fn phases(mut draft: Draft, phase: u64) -> Result<Run, String> {
     let Some(start) = draft.requests.get(first).map(|request| request.at) else {
         return Ok(draft.run);
     };
+    // The next operation would cover up some of the harm, and the later ones add nothing.
+    draft.keep_requests(end + phase as usize % 2);
     let finish = draft.time_before(end) + LONGEST_OPERATION;
     let probe = draft.probe(finish)?;
     let is_pending = |it: &Timer| it.cause == Cause::Own && it.set <= finish && it.due > finish;

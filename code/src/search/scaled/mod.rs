@@ -91,13 +91,13 @@ impl Rule {
             Rule::Echoes => (repeats, 8),
             Rule::Losses => (true, losses::all(scenario, allowed).len() as u64),
             Rule::Rewind => (allowed.clock_steps && restarts, 12),
-            Rule::Relapse => (repeats && restarts, 20),
+            Rule::Relapse => (repeats && restarts, 28),
             Rule::Oblivion(size) => (size > 0 && repeats && drawn::has_series(scenario), 1),
             Rule::Phases => (may_wait, 12),
             Rule::Succession => {
                 (may_wait && may_elect && allowed.cuts && allowed.pauses && restarts, 8)
             }
-            Rule::Rewrites => (is_unbounded && allowed.cuts && drawn::has_rewrites(scenario), 24),
+            Rule::Rewrites => (is_unbounded && allowed.cuts && drawn::has_rewrites(scenario), 40),
         };
         if applies { runs } else { 0 }
     }
