@@ -30,6 +30,9 @@
 //! [`check`] decides serializability and returns one anomaly. [`judge()`] also knows the weaker
 //! levels, which forbid fewer cycles, and reports every kind of anomaly that it finds (`survey.rs`).
 //!
+//! Only strict serializability keeps the order of each client's transactions. `sessions.rs` finds
+//! out whether a history satisfies a weaker level only by breaking that order.
+//!
 //! A transaction whose outcome is unknown counts only if another transaction read one of its
 //! writes.
 //!
@@ -49,6 +52,7 @@ mod orders;
 mod proof;
 mod search;
 mod sentences;
+mod sessions;
 mod stale;
 #[cfg(feature = "runs")]
 mod stamped;
@@ -63,6 +67,8 @@ pub use finding::{Finding, Guarantee, Phenomenon};
 pub use isolation::{Isolated, Isolation, isolated};
 pub use judge::{Report, judge, judge_with};
 pub use proof::Proof;
+#[doc(hidden)]
+pub use sessions::reversal;
 #[cfg(feature = "runs")]
 pub use stamped::{anomaly, of_operations};
 pub use words::{explain, involved, name, steps};

@@ -63,6 +63,39 @@ pub(super) fn search<'a, K: Value + Ord, V: Value + Ord>(
     (guarantee, is_timed): (Guarantee, bool),
     steps: u64,
 ) -> Found<K, V> {
+    let (mut search, is_sorted) = begin(store, graph, seen, (guarantee, is_timed));
+    if !is_sorted {
+        return Found::Cycle;
+    }
+    search.separate_all(steps).unwrap_or_else(|| Found::Order(search.proof(guarantee, seen)))
+}
+
+/// Returns the edges of one or two cycles, if no order along the real-time edges proves the guarantee. Returns `None` if
+/// there is such an order, or if the steps do not suffice.
+pub(super) fn refutation<'a, K: Value + Ord, V: Value + Ord>(
+    store: Store,
+    graph: &Graph<'a, K, V>,
+    seen: &Observed<'a, K, V>,
+    guarantee: Guarantee,
+    steps: u64,
+) -> Option<Vec<Edge<K, V>>> {
+    let (mut search, is_sorted) = begin(store, graph, seen, (guarantee, true));
+    if !is_sorted {
+        return Some(search.edges(&search.order.unsorted_cycle()));
+    }
+    match search.separate_all(steps)? {
+        Found::Nothing(cycles) => Some(cycles.concat()),
+        _ => None,
+    }
+}
+
+/// Sorts the transactions along the known edges. Also returns whether that has succeeded.
+fn begin<'g, 'a, K: Value + Ord, V: Value + Ord>(
+    store: Store,
+    graph: &'g Graph<'a, K, V>,
+    seen: &Observed<'a, K, V>,
+    (guarantee, is_timed): (Guarantee, bool),
+) -> (Search<'g, 'a, K, V>, bool) {
     let width = if guarantee == Guarantee::SnapshotIsolation { 2 } else { 1 };
     // In a serial order, appends that no read saw cannot overlap.
     let has_choices = guarantee >= Guarantee::SnapshotIsolation
@@ -76,10 +109,8 @@ pub(super) fn search<'a, K: Value + Ord, V: Value + Ord>(
         Some(transaction) => transaction.returned.unwrap_or(transaction.invoked),
         None => 0,
     };
-    if !search.order.sort(time) {
-        return Found::Cycle;
-    }
-    search.separate_all(steps).unwrap_or_else(|| Found::Order(search.proof(guarantee, seen)))
+    let is_sorted = search.order.sort(time);
+    (search, is_sorted)
 }
 
 impl<K: Value + Ord, V: Value + Ord> Search<'_, '_, K, V> {

@@ -84,6 +84,25 @@ impl Topological {
         self.line.len() == all
     }
 
+    /// Returns a cycle, after [`Topological::sort`] has failed.
+    pub(super) fn unsorted_cycle(&self) -> Vec<Arc> {
+        let mut is_sorted = vec![false; self.first.len()];
+        self.line.iter().for_each(|node| is_sorted[*node as usize] = true);
+        // Each node that is left waits for another such node, so a walk against the arcs ends in a cycle.
+        let mut into = vec![None; self.first.len()];
+        for arc in self.arcs.iter().filter(|arc| !is_sorted[arc.from as usize]) {
+            into[arc.to as usize].get_or_insert(*arc);
+        }
+        let mut node = is_sorted.iter().position(|it| !it).unwrap_or_default();
+        let mut walk = Vec::new();
+        while let Some(arc) = into[node].take() {
+            walk.push(arc);
+            node = arc.from as usize;
+        }
+        let start = walk.iter().position(|arc| arc.to as usize == node).unwrap_or_default();
+        walk.drain(start..).rev().collect()
+    }
+
     pub(super) fn place(&self, node: u32) -> u32 {
         self.places[node as usize]
     }

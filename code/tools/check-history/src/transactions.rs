@@ -34,11 +34,7 @@ pub(crate) fn judge(events: &mut Events, options: &Options) -> Result<Judgement,
     };
     let level = LEVELS.into_iter().find(|level| level.1 == options.consistency);
     let (guarantee, _, adjective) = level.expect("the options allow only levels of transactions");
-    let mut reader = Reader::new(store, options.initial.clone());
-    while let Some(event) = events.next()? {
-        reader.read(event, &events.clients)?;
-    }
-    let mut read = reader.end(guarantee == Guarantee::StrictSerializable)?;
+    let (mut read, clients) = read_all(events, store, guarantee, options)?;
     let steps = options.budget.unwrap_or(txn::STEPS);
     let mut report = txn::judge(store, guarantee, &read.transactions, steps);
     if !matches!(report, Ok(Report::Holds(_)))
@@ -50,7 +46,15 @@ pub(crate) fn judge(events: &mut Events, options: &Options) -> Result<Judgement,
     let names =
         Names { store, read: &read, initial: options.initial.as_ref().unwrap_or(&Datum::Nil) };
     Ok(match report.map_err(|error| ambiguous(&error, &read))? {
-        Report::Holds(proof) => tested(kept(guarantee, adjective, &proof), &read, options),
+        Report::Holds(proof) => {
+            let mut pass = kept(guarantee, adjective, &proof);
+            let pair = txn::reversal(store, guarantee, &read.transactions, &clients, &proof, steps);
+            if let Some(pair) = pair {
+                let process = events.clients.call(clients[pair[0]]);
+                pass.words += &reversed(guarantee, pair, &process, &read);
+            }
+            tested(pass, &read, options)
+        }
         Report::Broken { findings, holds } => {
             findings.iter().try_for_each(|finding| same_form(&finding.example, &read))?;
             broken(adjective, &findings, holds, &names, options)
@@ -61,6 +65,24 @@ pub(crate) fn judge(events: &mut Events, options: &Options) -> Result<Judgement,
         Report::InternalError(reason) => Judgement::internal_error(&reason),
         other => Judgement::internal_error(&format!("{other:?}")),
     })
+}
+
+/// Returns the transactions of a file, and the process of each.
+fn read_all(
+    events: &mut Events,
+    store: Store,
+    guarantee: Guarantee,
+    options: &Options,
+) -> Result<(Numbered, Vec<u32>), FormatError> {
+    let mut reader = Reader::new(store, options.initial.clone());
+    let mut processes = Vec::new();
+    while let Some(event) = events.next()? {
+        processes.push(event.process);
+        reader.read(event, &events.clients)?;
+    }
+    let read = reader.end(guarantee == Guarantee::StrictSerializable)?;
+    let clients = read.transactions.iter().map(|it| processes[it.invoked as usize]).collect();
+    Ok((read, clients))
 }
 
 /// Moves the transactions to the loose order. Returns each after the last one that its process had committed.
@@ -127,6 +149,20 @@ fn kept(guarantee: Guarantee, adjective: &str, proof: &Proof) -> Judgement {
         _ => format!("{adjective}: {all} an order of writes that fits the reads\n"),
     };
     Judgement::of(words, true)
+}
+
+/// Returns the note for a pass that needs to break the order of a client, such as that of these two transactions.
+fn reversed(guarantee: Guarantee, pair: [usize; 2], process: &str, read: &Numbered) -> String {
+    let [first, second] = pair.map(|index| format!("{} (line {})", call(index), read.lines[index]));
+    let example = match guarantee {
+        Guarantee::SnapshotIsolation => format!("{second} starts before {first} commits"),
+        _ => format!("{second} comes before {first}"),
+    };
+    format!(
+        "No such order keeps each client's own transactions in sequence, which this guarantee does not require.\n\
+         In the order that was found, {example}, although process {process} ran {} first.\n",
+        call(pair[0])
+    )
 }
 
 /// Withdraws a pass if no read could have shown an anomaly, and qualifies it if no read saw a write.

@@ -54,7 +54,7 @@ pub struct Reader {
     first: Option<Datum>,
     read: Numbered,
     /// The open transaction of each process. A process may begin another one after one whose outcome
-    /// is unknown, because the order of a process's transactions does not matter.
+    /// is unknown, because that one may take effect at any later time.
     open: BTreeMap<u32, Begun>,
     events: u64,
     /// The error for the first end without a beginning, and whether any transaction has a

@@ -12,9 +12,19 @@ type Txn = Transaction<u32, u32>;
 /// Returns whether all committed transactions, and some of those with an unknown outcome, have an order that satisfies
 /// the guarantee.
 pub(crate) fn holds(store: Store, guarantee: Guarantee, history: &History) -> bool {
+    holds_for_clients(store, guarantee, history, &[])
+}
+
+/// Like [`holds`], but each transaction must also start after the earlier commits of its client, if `clients` names one.
+pub(crate) fn holds_for_clients(
+    store: Store,
+    guarantee: Guarantee,
+    history: &History,
+    clients: &[u32],
+) -> bool {
     selections(history).iter().any(|chosen| {
         let left: Vec<&Txn> = chosen.iter().map(|index| &history[*index]).collect();
-        Brute { store, guarantee, history }.any_order(&[], &left, &[State::new()])
+        Brute { store, guarantee, history, clients }.any_order(&[], &left, &[State::new()])
     })
 }
 
@@ -34,6 +44,7 @@ struct Brute<'a> {
     store: Store,
     guarantee: Guarantee,
     history: &'a History,
+    clients: &'a [u32],
 }
 
 impl Brute<'_> {
@@ -54,7 +65,7 @@ impl Brute<'_> {
                 Guarantee::ReadCommitted => self.reads_commits(next, states),
                 _ => true,
             };
-            fits && {
+            fits && !left.iter().any(|other| self.precedes(other, next)) && {
                 let after =
                     writes(&next.actions).fold(now.clone(), |it, new| write(self.store, it, new));
                 let rest = [&left[..at], &left[at + 1..]].concat();
@@ -63,12 +74,22 @@ impl Brute<'_> {
         })
     }
 
+    /// Returns whether one client committed the first transaction, and later ran the second.
+    fn precedes(&self, first: &Txn, second: &Txn) -> bool {
+        let index = |wanted| self.history.iter().position(|it| std::ptr::eq(it, wanted)).unwrap();
+        !self.clients.is_empty()
+            && first.outcome == Outcome::Committed
+            && index(first) < index(second)
+            && self.clients[index(first)] == self.clients[index(second)]
+    }
+
     /// Returns whether all reads saw the same state, after which no transaction wrote to the same keys.
     fn has_snapshot(&self, next: &Txn, done: &[&Txn], states: &[State]) -> bool {
         let is_written = |(key, _)| writes(&next.actions).any(|(own, _)| own == key);
         (0..states.len()).any(|at| {
             carry_out(self.store, next, states[at].clone()).is_some()
                 && !done[at..].iter().any(|other| writes(&other.actions).any(is_written))
+                && !done[at..].iter().any(|other| self.precedes(other, next))
         })
     }
 

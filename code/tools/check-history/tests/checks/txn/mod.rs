@@ -10,6 +10,7 @@ mod inference;
 mod isolation;
 mod names;
 mod proofs;
+mod sessions;
 
 use histories::txn::{
     Action, Guarantee, Level, Outcome, Report, STEPS, Store, Transaction, check, explain, judge,
