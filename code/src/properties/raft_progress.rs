@@ -144,8 +144,11 @@ impl<'a> Calm<'a> {
             return Ok(());
         }
         let explanation = format!(
-            "there has been a leader since {} and no fault has occurred, yet at {} node {} starts term {}",
+            "node {} is elected in term {} at {} and no fault occurs, yet more than {} s later, at {}, node {} starts term {}",
+            trace.records[leader.record as usize].node,
+            leader.term,
             ms(leader.at),
+            LONG / (1_000 * MILLIS),
             ms(now.at),
             moment.node,
             now.term
