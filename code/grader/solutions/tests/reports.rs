@@ -4,6 +4,7 @@
 //! and `SHOW=1` prints their screens, each with its length and with where it has the first event that the mistake changes.
 
 mod headline;
+mod origins;
 mod replay;
 mod rows;
 mod screen;
@@ -18,7 +19,12 @@ use solutions::{SOLUTIONS, Solution};
 use templates::Template;
 
 /// Mistakes that are found and explained quickly.
-const QUICK: [&str; 3] = ["fifo-link/", "two-phase-commit/cooperative/", "unseen/"];
+const QUICK: [&str; 4] = [
+    "fifo-link/",
+    "raft/paper/own-vote-restarts-timer",
+    "two-phase-commit/cooperative/",
+    "unseen/",
+];
 
 /// A failed check, with the sentence that it is about.
 type Checked = Result<(), String>;

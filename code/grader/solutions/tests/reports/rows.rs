@@ -29,7 +29,7 @@ fn state(world: &mut dyn AnyWorld, record: &Record<Text>) -> Option<String> {
     world.simulator().unwrap().node(record.node).map(|node| format!("{node:?}"))
 }
 
-fn is_stack(scenario: &Scenario, run: &Run) -> bool {
+pub(super) fn is_stack(scenario: &Scenario, run: &Run) -> bool {
     let mut world = scenario.open(run).unwrap();
     format!("{:?}", world.simulator().unwrap().node_as_built(distsys::layer::names::A))
         .contains("Stack {")

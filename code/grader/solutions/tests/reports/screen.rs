@@ -22,7 +22,7 @@ fn abridges(short: &str, long: &str) -> bool {
 }
 
 /// Returns the rows of a listing, each with the time of its event.
-fn timed(listing: &str) -> Vec<(&str, &str)> {
+pub(super) fn timed(listing: &str) -> Vec<(&str, &str)> {
     let mut time = "";
     let rows = listing.lines().map(str::trim).map(|mut row| {
         (time, row) =
@@ -69,6 +69,7 @@ pub(super) fn check(report: &Report, records: &[Record<Text>], cited: &[u64]) ->
         };
         require(!row.contains("(does nothing)") || cause.summarised.iter().any(is_idle), row)?;
     }
+    super::origins::check(report, records, &timed(events))?;
     require(!cause.marked.is_empty(), "a debugger has an event to stop at")?;
     let end = report.explained.shown.wrong_at.and(cited.iter().max());
     check_state(report, state, end.map_or(records.len(), |last| *last as usize + 1))

@@ -24,7 +24,8 @@ pub(super) struct Effect {
 pub(super) enum Action {
     Send(String),
     Store(String),
-    SetTimer(String),
+    SetTimer { timer: String, duration: String },
+    CancelTimer(String),
     Other(String),
 }
 
@@ -75,7 +76,8 @@ impl Effect {
                 format!("{remark}send {packet} to {}", self.receivers.join(", "))
             }
             Action::Store(change) => format!("{remark}store {change}"),
-            Action::SetTimer(timer) => format!("{remark}set timer {timer}"),
+            Action::SetTimer { timer, duration } => format!("{remark}set timer {timer}{duration}"),
+            Action::CancelTimer(timer) => format!("{remark}cancel timer {timer}"),
             Action::Other(text) => format!("{remark}{text}"),
         }
     }
@@ -105,10 +107,11 @@ fn action(
         ("Request", "Broadcast") => format!("broadcast {}", field("msg")),
         ("Request", _) => format!("request {}", value(content.text())),
         ("Store", _) => return (Action::Store(value(content.text())), None),
-        ("CancelTimer", _) => format!("cancel timer {}", value(content.text())),
+        ("CancelTimer", _) => return (Action::CancelTimer(value(content.text())), None),
         ("SetTimer", _) => {
-            let duration = effect.part(1).and_then(|range| duration(range.text()));
-            return (Action::SetTimer(value(content.text()) + &duration.unwrap_or_default()), None);
+            let duration =
+                effect.part(1).and_then(|range| duration(range.text())).unwrap_or_default();
+            return (Action::SetTimer { timer: value(content.text()), duration }, None);
         }
         _ => call.cloned().unwrap_or_else(|| format!("indicate {}", value(content.text()))),
     };

@@ -14,6 +14,7 @@ use distsys::sim::trace::{Record, Undone, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An event or a fault, in words.
+#[derive(Clone)]
 pub(super) struct Entry {
     pub(super) record: usize,
     /// The index of the event; `None` for a fault.
@@ -34,6 +35,12 @@ pub(super) struct Entry {
     pub(super) is_endless: bool,
     /// The reason why the screen must have it.
     pub(super) focus: Option<Focus>,
+    /// The timer that expires in it.
+    pub(super) timer: Option<String>,
+    /// Whether it causes an entry in focus, so that the screen must have it too.
+    pub(super) is_origin: bool,
+    /// The indexes of the effects with which it does so.
+    pub(super) causes: Vec<usize>,
 }
 
 /// The part that an event plays in a violation. Only the first is known to be wrong.
@@ -131,6 +138,12 @@ impl<'a> Narrator<'a> {
             panics: false,
             is_endless: false,
             focus: None,
+            timer: match self.history.what(record) {
+                What::Timeout { timer, .. } => Some(value(&format!("{timer:?}"))),
+                _ => None,
+            },
+            is_origin: false,
+            causes: Vec::new(),
         }
     }
 

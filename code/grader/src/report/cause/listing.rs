@@ -6,13 +6,15 @@ use super::survey::Survey;
 use distsys::sim::trace::What;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Describes those of these events that the builder's layer notices, and these records of faults.
+/// Describes those of these events that the builder's layer notices, and these records of faults. The events with the
+/// records `origins` keep an entry even if they only count time.
 pub(super) fn entries(
     history: &History,
     survey: &Survey,
     narrator: &Narrator,
     events: &BTreeSet<usize>,
     faults: &BTreeSet<usize>,
+    origins: &BTreeSet<usize>,
 ) -> Vec<Entry> {
     let (mut hosts, mut entries) = (history.hosts(), Vec::new());
     let end = events.last().map_or(0, |last| last + 1);
@@ -26,7 +28,7 @@ pub(super) fn entries(
     }
     let with_crash = entries.iter().filter(|entry| entry.crash.is_some());
     let with_crash: BTreeSet<_> = with_crash.map(|entry| Some(entry.record as u64)).collect();
-    let mut entries = without_ticks(history, entries);
+    let mut entries = without_ticks(history, entries, origins);
     for &record in faults {
         if !with_crash.contains(&history.trace.records[record].cause) {
             add_fault(history, narrator, record, &mut entries);
@@ -37,7 +39,7 @@ pub(super) fn entries(
 }
 
 /// Of the timeouts with which a node only counts time, keeps the last one in each series.
-fn without_ticks(history: &History, entries: Vec<Entry>) -> Vec<Entry> {
+fn without_ticks(history: &History, entries: Vec<Entry>, origins: &BTreeSet<usize>) -> Vec<Entry> {
     let is_tick = |entry: &Entry| {
         let event = &history.events[history.events.partition_point(|it| it.record < entry.record)];
         let is_quiet = |what: &_| matches!(what, &What::SetTimer { .. } | What::Facts { .. });
@@ -51,6 +53,7 @@ fn without_ticks(history: &History, entries: Vec<Entry>) -> Vec<Entry> {
         if let Some((next, count)) = latest.get(&node).map(|&place| &mut kept[place])
             && is_tick(next)
             && is_tick(&entry)
+            && !origins.contains(&entry.record)
             && (&next.head, paths(next)) == (&entry.head, paths(&entry))
         {
             *count += 1;

@@ -9,6 +9,7 @@ mod history;
 mod listing;
 mod nearest;
 mod nodes;
+mod origin;
 mod screen;
 mod short;
 mod slice;
@@ -23,7 +24,7 @@ use choice::Choice;
 use distsys::draw::story::Times;
 use distsys::draw::transcript;
 use distsys::layer::{NodeId, Time};
-use distsys::scenarios::{Run, Scenario};
+use distsys::scenarios::{AnyWorld, Run, Scenario};
 use distsys::sim::trace::{Text, Trace, What};
 use entry::{Entry, Narrator};
 use history::History;
@@ -66,42 +67,98 @@ pub(crate) fn find(
     } else if !world.pending().is_empty() {
         late = world.planned().midpoint(world.now());
     }
-    let Choice { events, title, is_slice, endless } =
-        slice.unwrap_or_else(|| choice::overview(history, survey, &cited, late));
-    let mut faults = faults(history, &events, &cited, is_slice);
-    // In such a run, the ending says that nodes are slow.
-    faults.retain(|&it| !run.has_late_timers() || !matches!(history.what(it), What::Slow { .. }));
+    let mut choice = slice.unwrap_or_else(|| choice::overview(history, survey, &cited, late));
 
     let sentences = transcript(trace, &scenario.style).into_iter();
     let sentences = sentences.filter_map(|it| Some((it.index, it.text.split_once(": ")?.1.into())));
     let narrator = &Narrator::new(history, survey, sentences.collect(), Times::of(trace));
-    let mut entries = listing::entries(history, survey, narrator, &events, &faults);
-    for entry in &mut entries {
-        entry.is_endless = entry.event.is_some_and(|it| endless.contains(&it));
+    let lister = Lister { history, survey, narrator, run, cited: &cited };
+    let (mut entries, mut records) = lister.list(&choice, &BTreeSet::new());
+    if broken.is_liveness {
+        nearest::focus_on_standstill(&mut entries);
+    } else {
+        nearest::focus_on_conflict(history, &cited, &mut entries);
     }
-    let records = events.iter().map(|&index| history.events[index].record);
+    if let Some(wider) = lister.with_origins(&mut choice, &entries, world, broken.guarantee) {
+        (entries, records) = wider;
+    }
+    origin::mark(history, &mut entries);
     Some(Cause {
-        title: title.to_string(),
+        title: choice.title.to_string(),
         listing: listing::text(&entries),
-        records: records.chain(faults).collect::<BTreeSet<_>>().into_iter().collect(),
-        ..summary(history, survey, entries, &cited, broken.is_liveness)
+        records,
+        ..summary(history, survey, &entries, &cited, broken.is_liveness)
     })
+}
+
+/// Makes the entries for a choice of events.
+struct Lister<'a> {
+    history: &'a History,
+    survey: &'a Survey,
+    narrator: &'a Narrator<'a>,
+    run: &'a Run,
+    cited: &'a BTreeSet<usize>,
+}
+
+impl Lister<'_> {
+    /// Returns the entries, and the records of the chosen events and their faults.
+    fn list(&self, choice: &Choice, origins: &BTreeSet<usize>) -> (Vec<Entry>, Vec<usize>) {
+        let Lister { history, survey, narrator, run, cited } = *self;
+        let mut faults = faults(history, &choice.events, cited, choice.is_slice);
+        // In such a run, the ending says that nodes are slow.
+        faults
+            .retain(|&it| !run.has_late_timers() || !matches!(history.what(it), What::Slow { .. }));
+        let mut entries =
+            listing::entries(history, survey, narrator, &choice.events, &faults, origins);
+        for entry in &mut entries {
+            entry.is_endless = entry.event.is_some_and(|it| choice.endless.contains(&it));
+        }
+        let records = choice.events.iter().map(|&index| history.events[index].record);
+        (entries, records.chain(faults).collect::<BTreeSet<_>>().into_iter().collect())
+    }
+
+    /// Adds the events that cause those in focus to the choice, and lists it again with the same focus. Returns `None` if
+    /// there is nothing to add.
+    fn with_origins(
+        &self,
+        choice: &mut Choice,
+        entries: &[Entry],
+        world: &mut dyn AnyWorld,
+        guarantee: &str,
+    ) -> Option<(Vec<Entry>, Vec<usize>)> {
+        let Lister { history, survey, cited, .. } = *self;
+        let index = |record: &usize| history.events.partition_point(|it| it.record < *record);
+        let mut origins = origin::missing(history, entries);
+        origins.retain(|record| survey.kinds[index(record)].is_some());
+        if origins.is_empty() {
+            return None;
+        }
+        let focus: BTreeMap<_, _> =
+            entries.iter().filter_map(|it| Some((it.record, it.focus?))).collect();
+        if !choice.is_slice {
+            choice.events.extend(origins.iter().map(index));
+        } else if origins.iter().any(|record| !choice.events.contains(&index(record))) {
+            // A slice must also have the events on which the new ones depend.
+            let needed = cited.iter().chain(&origins).chain(focus.keys()).copied().collect();
+            *choice = choice::confirmed_slice(history, survey, &needed, world, guarantee)?;
+        }
+        let (mut entries, records) = self.list(choice, &origins);
+        for entry in &mut entries {
+            entry.focus = focus.get(&entry.record).copied();
+        }
+        Some((entries, records))
+    }
 }
 
 /// Returns the part of a cause that is for the screen.
 fn summary(
     history: &History,
     survey: &Survey,
-    mut entries: Vec<Entry>,
+    entries: &[Entry],
     cited: &BTreeSet<usize>,
     is_liveness: bool,
 ) -> Cause {
-    if is_liveness {
-        nearest::focus_on_standstill(&mut entries);
-    } else {
-        nearest::focus_on_conflict(history, cited, &mut entries);
-    }
-    let ranked = nearest::ranked(history, survey, cited, &entries, is_liveness);
+    let ranked = nearest::ranked(history, survey, cited, entries, is_liveness);
     let records = &history.trace.records;
     let marked = entries.iter().filter(|it| it.focus.is_some());
     let involved = ranked.iter().filter(|it| is_liveness || it.focus.is_some());

@@ -59,7 +59,7 @@ pub(super) fn ranked<'a>(
     let idle_timer =
         entries.iter().rfind(is_idle_timer).filter(|_| is_standstill).map(|it| it.record);
     for (rank, entry) in &mut ranks {
-        let is_quiet = entry.effects.iter().all(|it| matches!(it.action, Action::SetTimer(_)));
+        let is_quiet = entry.effects.iter().all(|it| matches!(it.action, Action::SetTimer { .. }));
         *rank = match history.what(entry.record) {
             What::Start if entries.len() > history.trace.nodes as usize + 1 => 2 * FAR,
             What::Timeout { .. } if entry.is_endless && is_quiet => FAR,
@@ -81,9 +81,11 @@ pub(super) fn ranked<'a>(
         *rank += *earlier * if entry.is_endless { 6 } else { 1 };
         *earlier += 1;
     }
-    ranks.sort_by_key(|(rank, entry)| (entry.focus.is_none(), *rank));
+    ranks.sort_by_key(|(rank, entry)| (entry.focus.is_none(), !entry.is_origin, *rank));
     let near = ranks.into_iter().enumerate().filter(|(place, (rank, entry))| {
-        entry.focus.is_some() || *rank < if *place < FEWEST { 2 * FAR } else { FAR / 2 }
+        entry.focus.is_some()
+            || entry.is_origin
+            || *rank < if *place < FEWEST { 2 * FAR } else { FAR / 2 }
     });
     near.map(|(_, (_, entry))| entry).collect()
 }
