@@ -18,6 +18,8 @@ mod requirements;
 #[cfg(feature = "requirements")]
 #[cfg(test)]
 mod searches;
+#[cfg(all(test, feature = "raft_alone"))]
+mod settling;
 #[cfg(test)]
 mod shortcuts;
 #[cfg(feature = "requirements")]

@@ -127,7 +127,7 @@ pub struct Search<'a> {
     wanted: Option<Vec<&'a str>>,
     seed: u64,
     on_run: Option<&'a mut dyn FnMut(&Run)>,
-    finish: fn(&Run, &mut dyn AnyWorld) -> Result<(), String>,
+    finish: fn(&Run, &Scenario, &mut dyn AnyWorld) -> Result<(), String>,
     /// The runs that it has judged itself, and their events. The aimed searches judge their own.
     judged: u64,
     events: u64,
@@ -179,7 +179,7 @@ impl<'a> Search<'a> {
             wanted,
             seed,
             on_run,
-            finish: Run::finish,
+            finish: |run, _, world| run.finish(world),
             judged: 0,
             events: 0,
             verdict: None,
@@ -482,7 +482,7 @@ impl<'a> Search<'a> {
         self.verdict = None;
         let goes_wrong = catch_unwind(AssertUnwindSafe(|| {
             let mut world = self.scenario.open(&run)?;
-            let error = (self.finish)(&run, &mut *world).err();
+            let error = (self.finish)(&run, self.scenario, &mut *world).err();
             let is_over = error.is_none();
             // The wait of a verdict does not count against the budget.
             self.tried.add(&mut *world);

@@ -1,0 +1,38 @@
+//! A run that ends once its nodes have settled has far fewer events if they count ticks, and the same results.
+
+use distsys::scenarios::{Run, Scenario};
+use distsys::search::{Rule, drawn_run};
+use solutions::SOLUTIONS;
+
+fn named(name: &str) -> Scenario {
+    grader::watched((SOLUTIONS.iter().find(|it| it.name == name).unwrap().scenario)())
+}
+
+/// Returns the numbers of records and of deliveries of the whole run, and of the run until it has settled.
+fn counts(scenario: &Scenario, run: &Run) -> [(usize, u64); 2] {
+    [run.verdict(scenario), run.verdict_once_settled(scenario)].map(|verdict| {
+        let world = verdict.unwrap().world;
+        (world.records(), world.delivered())
+    })
+}
+
+#[test]
+fn a_raft_with_a_short_tick_has_less_than_half_of_its_events() {
+    let (scenario, mut records) = (named("raft/ticks/short-tick"), [0, 0]);
+    for seed in 0..20 {
+        let [whole, settled] = counts(&scenario, &drawn_run(&scenario, seed).unwrap());
+        assert_eq!(settled.1, whole.1, "seed {seed}");
+        records = [records[0] + whole.0, records[1] + settled.0];
+    }
+    assert!(2 * records[1] < records[0], "{records:?}");
+}
+
+/// The node's return causes an election, after which `raft::progress` expects nothing for five seconds.
+#[test]
+fn a_node_that_catches_up_without_any_news_is_waited_for() {
+    let scenario = named("raft/paper/shortest-timeouts");
+    let allow = |run: &Run| scenario.allowed_in(run).without_crashes();
+    let run =
+        Rule::Backlog(300).run((&scenario, &scenario.hunts()), 0, &allow, &mut |_| {}).unwrap();
+    assert_eq!(counts(&scenario, &run).map(|it| it.1), [900, 900]);
+}
