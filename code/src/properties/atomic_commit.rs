@@ -8,7 +8,7 @@ use crate::Verdict;
 use crate::commits::{Commits, PROMPT};
 use contract::service::{CommitEvent, CommitRequest, Outcome};
 use simulator::trace::{Terms, Trace};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Agreement: a transaction has one outcome. No node commits a transaction that another node
 /// aborts, not even a node that crashes later.
@@ -135,14 +135,26 @@ where
     V: Terms<Request = CommitRequest, Indication = CommitEvent>,
 {
     let commits = Commits::of(trace);
+    // The first vote on each transaction that has not ended at its node.
+    let (mut open, mut ended) = (BTreeMap::new(), BTreeSet::new());
     for (place, event) in &commits.told {
-        let CommitEvent::Ready(tx) = *event else { continue };
-        for &other in commits.begun.keys().filter(|&&other| other != tx) {
-            let Some(held) = commits.ready(place.node, other) else { continue };
-            let over = commits.ended(place.node, other);
-            let is_open =
-                held.record < place.record && over.is_none_or(|over| over.record > place.record);
-            if is_open && let Some(key) = commits.common_key(place.node, tx, other) {
+        let tx = match *event {
+            CommitEvent::Ready(tx) => tx,
+            CommitEvent::Decided(..) => continue,
+            CommitEvent::Ended(tx, _) | CommitEvent::WasOver(tx, _) => {
+                open.remove(&(place.node, tx));
+                ended.insert((place.node, tx));
+                continue;
+            }
+        };
+        if !ended.contains(&(place.node, tx)) {
+            open.entry((place.node, tx)).or_insert(*place);
+        }
+        for (&(node, other), held) in &open {
+            if node == place.node
+                && other != tx
+                && let Some(key) = commits.common_key(node, tx, other)
+            {
                 let what = format!(
                     "voted yes on {tx:?}, although it has not yet learned the outcome of {other:?}, which also writes key {key}"
                 );
