@@ -18,7 +18,7 @@ use distsys::sim::{EventId, Move};
 pub(crate) const NO_PROJECT: &str = "no project";
 
 /// One in this many drawn runs goes on even if its nodes have settled, because a node may count ticks up to a long timeout.
-const WHOLE_RUNS: u64 = 16;
+const WHOLE_RUNS: u64 = 32;
 
 impl Task {
     /// Limits the processor time of this process for the task.
@@ -100,7 +100,7 @@ fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
     let trace = || {
         let mut world = scenario.open(run)?;
         // A run that cannot be finished must be the same again, too.
-        let _ = run.finish(&mut *world);
+        let _ = run.finish_once_settled(scenario, &mut *world);
         Ok::<_, String>(world.trace())
     };
     if twice && trace()? != trace()? {
@@ -124,7 +124,10 @@ fn steer(
     } else {
         situation.steer(scenario, number, on_run)?
     };
-    on_progress(Answer::Trying(run.clone()));
+    // Reporting a drawn run can take as long as playing it, so that is left to a second attempt after a death.
+    if !situation.is_drawn() || number & ALOUD > 0 || limits::is_large(scenario, &run) {
+        on_run(&run);
+    }
     let is_whole = (number + 1).is_multiple_of(WHOLE_RUNS);
     let verdict =
         if is_whole { run.verdict(scenario)? } else { run.verdict_once_settled(scenario)? };

@@ -8,7 +8,7 @@ use super::player::share;
 use crate::solution::{guard, limits};
 use crate::trials::{Trials, drawn::ALOUD};
 use crate::verdict::task::{Answer, Player, Task};
-use distsys::scenarios::Scenario;
+use distsys::scenarios::{Run, Scenario};
 use std::env;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::process::{Child, ChildStdin, Command, ExitCode, Stdio};
@@ -39,7 +39,13 @@ pub(crate) fn work(scenario: &Scenario) -> ExitCode {
     };
     for line in std::io::stdin().lines().map_while(Result::ok) {
         say(&match serde_json::from_str::<Task>(&line) {
-            Ok(task) => carry_out_within_limits(scenario, task, &say),
+            Ok(task) => match carry_out_within_limits(scenario, task, &say) {
+                // A steered run is large, and is read only if it fails.
+                Answer::Steered { is_reached, broken, .. } if broken.is_empty() => {
+                    Answer::Steered { run: Run::new(scenario, 0), is_reached, broken }
+                }
+                answer => answer,
+            },
             Err(error) => Answer::Unfit(format!("not a task: {error}")),
         });
     }
@@ -253,7 +259,7 @@ impl Drop for Process {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use distsys::scenarios::{Run, scenarios};
+    use distsys::scenarios::scenarios;
 
     #[test]
     fn a_run_is_blamed_for_a_death_only_if_it_dies_alone() {
