@@ -21,10 +21,8 @@ pub fn passed(
     );
     if let Some(tried) = &grade.tried {
         text += "\nThe last step tried small changes to short runs, and then a search aimed faults at your nodes.\n";
-        // The grader's menus allow torn writes, but a solution need not declare any.
-        text.extend(
-            tried.to_string().split_inclusive('\n').filter(|it| !it.contains("torn writes")),
-        );
+        // These faults are declared by the grader's menus, so a builder can do nothing about them.
+        text.extend(tried.to_string().split_inclusive('\n').filter(|it| !it.contains("declared")));
     }
     if grade.reordered > 0 {
         text += &format!(
