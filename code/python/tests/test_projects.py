@@ -4,7 +4,7 @@ import ast
 import json
 import re
 
-from support import PYTHON, InFolder, edited, only_in_full, only_weekly
+from support import FIFO, PYTHON, InFolder, edited, only_in_full, only_weekly
 
 #: A test of the Rust grader writes this file.
 GOLDEN = (PYTHON / "../tests/golden/grader-zoo.txt").read_text(encoding="utf-8")
@@ -64,6 +64,30 @@ SAMPLED_STARTERS = {"fifo-link", "raft"}
 SAMPLED_MISTAKES = {"fifo-if-for-while", "two-phase-locks-kept", "raft-votes-twice"}
 
 
+#: Appended to a solution, this stores the whole state and searches a list of all earlier calls after each effect.
+WASTEFUL = """
+def wasteful(effect):
+    def call(self, *arguments):
+        effect(self, *arguments)
+        calls = vars(self).setdefault("calls", [])
+        if repr(arguments) not in calls:
+            calls.append(repr(arguments))
+        {node}.__base__.store(self, "everything", vars(self))
+    return call
+
+for name in {effects}:
+    setattr({node}, name, wasteful(getattr({node}, name)))
+
+grade({node})
+"""
+
+
+def wasteful(code, *effects):
+    code, _, node = code.strip().removesuffix(")").rpartition("grade(")
+    code = edited(code, "def on_recovery(self, stored):\n", "def on_recovery(self, stored):\n        stored.pop('everything', None)\n")
+    return code + WASTEFUL.format(node=node, effects=effects)
+
+
 def source(project, file):
     return (PYTHON / "projects" / project / file).read_text(encoding="utf-8")
 
@@ -89,6 +113,21 @@ class Projects(InFolder):
             with self.subTest(project):
                 status, output = self.main(source(project, "solution.py"))
                 self.assertEqual(status, 0, output)
+
+    def test_a_large_run_that_exceeds_a_limit_is_played_smaller(self):
+        # This is beyond the limit on effects once a node has sent 500 messages.
+        costly = "+= 1\n        for _ in range(self.last_sent[to] // 500 * 30_000): self.store('sent', 1)\n        self.send"
+        status, output = self.main(edited(FIFO, "+= 1\n        self.send", costly))
+        self.assertEqual(status, 0, output)
+        self.assertIn("played with fewer requests", output)
+
+    @only_in_full
+    def test_wasteful_solutions_pass(self):
+        for project, effect in [("raft", "deliver"), ("two-phase-commit", "ended"), ("eventual-consistency", "holds")]:
+            with self.subTest(project):
+                status, output = self.main(wasteful(source(project, "solution.py"), "store", effect))
+                self.assertEqual(status, 0, output)
+                self.assertTrue(project != "raft" or "played with fewer requests" in output, output)
 
     def test_a_starter_with_given_parts_differs_from_its_solution_only_in_what_is_left_to_write(self):
         for project in ["raft", "two-phase-commit", "eventual-consistency"]:

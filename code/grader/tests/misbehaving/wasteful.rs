@@ -39,8 +39,8 @@ pub(crate) fn scenario(kind: &str) -> Option<Scenario> {
     })
 }
 
-/// A worked solution that keeps a list of all its changes. It searches that list at each change, and stores all of it after
-/// each effect.
+/// A worked solution that keeps a list of all its changes. It searches that list at each change, and stores its whole state
+/// after each effect.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Wasteful<L: Layer> {
     node: L,
@@ -57,10 +57,10 @@ impl<L: Layer> Default for Changes<L> {
 }
 
 impl<L: Layer> Stable for Changes<L> {
-    type Change = Self;
+    type Change = Wasteful<L>;
 
-    fn apply(&mut self, all: Self) {
-        *self = all;
+    fn apply(&mut self, all: Wasteful<L>) {
+        *self = all.changes;
     }
 }
 
@@ -82,7 +82,7 @@ impl<L: Layer> Wasteful<L> {
                     self.changes.0.push(change);
                 }
             }
-            ctx.store(self.changes.clone());
+            ctx.store(self.clone());
         }
     }
 }
