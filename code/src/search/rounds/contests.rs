@@ -9,13 +9,17 @@ use contract::layer::{Effect, NodeId};
 /// The greatest number of packets that a node exchanges with another before it asks for a promise.
 const MOST_HOPS: usize = 6;
 
+/// Plays a contest among the three nodes of a round.
+pub(super) fn play(round: &mut Round) {
+    let mut nodes: Vec<NodeId> = round.branch.execution.world.nodes().collect();
+    let roles = [(); 3].map(|()| nodes.swap_remove(round.rng.index(nodes.len())));
+    round.contest(roles);
+}
+
 impl Round<'_> {
     /// Lets a node promise something to the winner, time out and hear from the winner. Follows up if it then accepts the
     /// rival's request after all.
-    pub(super) fn contest(&mut self) {
-        let mut nodes: Vec<NodeId> = self.branch.execution.world.nodes().collect();
-        let mut any = |round: &mut Self| nodes.swap_remove(round.rng.index(nodes.len()));
-        let [winner, rival, node] = [(); 3].map(|()| any(self));
+    fn contest(&mut self, [winner, rival, node]: [NodeId; 3]) {
         if !self.rng.one_in(4) {
             self.leave_behind(node, [winner, rival]);
         }

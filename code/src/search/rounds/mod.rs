@@ -106,8 +106,12 @@ impl<'a> Rounds<'a> {
         // A cluster that is smaller than usual may lack a role.
         let usual = scenario.parameters(&Default::default())?.nodes();
         bases.sort_by_key(|(nodes, run)| (usual.max(*nodes), run.parameters.len()));
+        Ok(Rounds::with(scenario, bases, allowed, seed))
+    }
+
+    fn with(scenario: &'a Scenario, bases: Vec<(u32, Run)>, allowed: Allowed, seed: u64) -> Self {
         let (rng, corpus) = (Rng(draws(seed, Purpose::Swarm, 1, 0)), Corpus::default());
-        Ok(Rounds {
+        Rounds {
             scenario,
             bases,
             allowed,
@@ -123,7 +127,7 @@ impl<'a> Rounds<'a> {
             gaps: Gaps::default(),
             events: 0,
             runs: 0,
-        })
+        }
     }
 
     /// Looks only for violations of the guarantees with these names.
@@ -196,7 +200,7 @@ impl<'a> Rounds<'a> {
         let mut rng = Rng(draws(self.events, Purpose::Swarm, 7, self.contests));
         let base = base.with_seed(rng.seed());
         let world = simulator(&mut *self.scenario.open(&base)?)?.clone();
-        let branch = self.aside(begin(Rc::new(base), world), rng, |round| round.contest());
+        let branch = self.aside(begin(Rc::new(base), world), rng, contests::play);
         self.judge(branch)
     }
 

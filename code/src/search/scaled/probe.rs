@@ -88,8 +88,11 @@ impl Probe {
         // If a node fails, the finished run shows that too.
         let _ = world.finish(until);
         let trace = world.simulator().and_then(|it| it.trace.as_ref());
+        Ok(Probe::read(trace.map_or(&[][..], |trace| &trace.records)))
+    }
+
+    fn read(records: &[Record<Erased>]) -> Self {
         let (mut probe, mut places) = (Probe::default(), BTreeMap::new());
-        let records = trace.map_or(&[][..], |trace| &trace.records);
         for record in records {
             let at = record.at;
             match record.what {
@@ -125,7 +128,7 @@ impl Probe {
                 _ => {}
             }
         }
-        Ok(probe)
+        probe
     }
 
     pub(super) fn longest_timer(&self) -> Time {
