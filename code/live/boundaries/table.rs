@@ -52,7 +52,7 @@ pub(super) const BOUNDARIES: &[Boundary] = boundaries! {
     "quorum/abd.rs" in "abd": (Vec<NodeId>, Time) Registers<u64>, over FairLossLink<_>;
     "quorum/abd_multi_writer.rs" in "abd-multi-writer": (Vec<NodeId>, Time) Registers<u64>, over FairLossLink<_>;
     "quorum/read_write.rs" in "quorum" | "read-repair": (Vec<NodeId>, Time) Registers<u64>, over FairLossLink<_>;
-    "raft/beyond/mod.rs" in "raft-practical": (u32, Vec<NodeId>) ReplicatedLog<String, u64>, over FairLossLink<_>;
+    "raft/beyond/mod.rs" in "raft-practical" | "raft-check-quorum": (u32, Vec<NodeId>) ReplicatedLog<String, u64>, over FairLossLink<_>;
     "raft/course/mod.rs" in "raft": (u32) FifoTotalOrderBroadcast<String>, over FairLossLink<_>;
     "replication/anti_entropy.rs" in "anti-entropy": (Vec<NodeId>, Time) SharedMap<char, Option<u64>>, over FairLossLink<_>;
     "replication/compare_and_swap.rs" in "compare-and-swap": () SwapRegisters<u64>, over TotalOrderBroadcast<_>;

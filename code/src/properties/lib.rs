@@ -57,6 +57,8 @@ mod raft_deliveries;
 pub mod raft_elections;
 mod raft_progress;
 pub mod raft_recovery;
+#[doc(hidden)]
+pub mod raft_resignation;
 #[cfg(feature = "histories")]
 pub mod registers;
 pub mod reliable_broadcast;

@@ -23,9 +23,8 @@ const COMMIT_RECORDS: [&str; 5] = ["Asked", "Decided", "Acknowledged", "Ready", 
 
 pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
     let style = match scenario {
-        "key-value" | "raft" | "raft-members" | "raft-options" | "raft-practical" => {
-            scenarios::raft::style()
-        }
+        "key-value" | "raft" | "raft-check-quorum" | "raft-members" | "raft-options"
+        | "raft-practical" => scenarios::raft::style(),
         "abd" | "abd-multi-writer" | "compare-and-swap" | "local-copy" | "quorum"
         | "read-repair" => scenarios::registers::style(),
         "anti-entropy" | "anti-entropy-multi-value" => scenarios::stores::style(&[]),

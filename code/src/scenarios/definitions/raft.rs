@@ -7,6 +7,8 @@ use contract::layer::Value;
 use contract::service::FifoTotalOrderBroadcast;
 #[cfg(feature = "raft")]
 use contract::service::{Registers, ReplicatedLog};
+#[cfg(feature = "raft")]
+use properties::raft_resignation;
 
 /// Raft as a total order broadcast.
 pub fn raft() -> Definition<FifoTotalOrderBroadcast<String>> {
@@ -43,4 +45,19 @@ pub fn raft_practical() -> Definition<ReplicatedLog<String, u64>> {
         .owing(crate::raft::practical_guarantees())
         .drawing(crate::raft::log_calls)
         .at_least(1)
+}
+
+/// Raft with pre-vote and CheckQuorum.
+#[cfg(feature = "raft")]
+#[doc(hidden)]
+pub fn raft_check_quorum() -> Definition<ReplicatedLog<String, u64>> {
+    let resigns = property!(
+        Safety,
+        raft_resignation::deaf_leader_resigns,
+        "a leader steps down if it has not heard from a quorum for five seconds"
+    );
+    Definition::new("raft-check-quorum", "Raft with CheckQuorum")
+        .owing(crate::raft::log_guarantees())
+        .owing(vec![resigns])
+        .at_least(5)
 }

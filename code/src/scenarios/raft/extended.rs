@@ -24,6 +24,14 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         key_value("key-value", Extended::new),
         members("raft-members", |n, members| Extended::new(n).with_members(members)),
         super::practical::with_everything(),
+        super::with_check_quorum("raft-check-quorum", |n, members| {
+            let options = algorithms::raft::Options {
+                window: 2,
+                batch: 3,
+                ..algorithms::raft::Options::all()
+            };
+            Extended::new(n).with_members(members).with(options).with_check_quorum()
+        }),
     ]
 }
 

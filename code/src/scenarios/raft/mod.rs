@@ -7,6 +7,8 @@ mod extended_scripts;
 mod hubs;
 mod hunts;
 mod labels;
+#[cfg(feature = "raft")]
+mod partitions;
 mod plan;
 #[cfg(feature = "raft")]
 mod practical;
@@ -17,6 +19,9 @@ pub(crate) use extended::log_guarantees;
 #[cfg(feature = "raft")]
 pub use extended::{key_value, members, snapshots, store, store_guarantees};
 pub use labels::style;
+#[cfg(feature = "raft")]
+#[doc(hidden)]
+pub use partitions::with_check_quorum;
 #[cfg(feature = "raft")]
 pub use practical::{log_calls, practical, practical_as_built, practical_guarantees};
 pub use scripts::{

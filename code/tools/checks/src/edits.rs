@@ -70,7 +70,7 @@ mod tests {
         let edits = after("algorithms/raft/beyond/mod.rs", None);
         assert_eq!(edits, after("algorithms/raft/beyond/mod.rs", Some("raft")));
         assert_eq!(Vec::from_iter(&edits.topics), ["raft"]);
-        let scenarios = "key-value raft-members raft-options raft-practical replicated-object replicated-object-once small-spanner-raft";
+        let scenarios = "key-value raft-check-quorum raft-members raft-options raft-practical replicated-object replicated-object-once small-spanner-raft";
         assert_eq!(edits.scenarios.join(" "), scenarios);
     }
 

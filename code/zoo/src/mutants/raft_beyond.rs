@@ -9,6 +9,7 @@ const WITH_OPTIONS: &str = "raft::replicated({name}, |n| {mutant}::Raft::new(n).
 const WITH_MEMBERS: &str =
     "raft::members({name}, |n, members| {mutant}::Extended::new(n).with_members(members))";
 const PRACTICAL: &str = "raft::practical_as_built({name}, |n, members| {mutant}::Extended::new(n).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
+const CHECK_QUORUM: &str = "raft::with_check_quorum({name}, |n, members| {mutant}::Extended::new(n).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }).with_check_quorum())";
 const KEY_VALUE: &str = "raft::key_value({name}, {mutant}::Extended::new)";
 pub(super) const PLACES: &[Place] = &[
     Place { module: "raft/beyond/options.rs", scenario: "raft-options", made_by: WITH_OPTIONS },
@@ -25,6 +26,12 @@ pub(super) const PLACES: &[Place] = &[
     Place { module: "raft/beyond/snapshots.rs", scenario: "raft-practical", made_by: PRACTICAL },
     Place { module: "raft/beyond/members.rs", scenario: "raft-practical", made_by: PRACTICAL },
     Place { module: "raft/beyond/forward.rs", scenario: "raft-practical", made_by: PRACTICAL },
+    Place { module: "raft/beyond/mod.rs", scenario: "raft-check-quorum", made_by: CHECK_QUORUM },
+    Place {
+        module: "raft/beyond/check_quorum.rs",
+        scenario: "raft-check-quorum",
+        made_by: CHECK_QUORUM,
+    },
     Place {
         module: "replication/key_value.rs",
         scenario: "key-value",
@@ -160,6 +167,11 @@ const MUTANTS: &[Mutant] = mutants! {
         "raft-changes-again" breaks "replicated_log::changes_once": "the log does not record whose request a change was, so a node that has asked for its removal keeps asking, and undoes its later addition",
             - "raft.append_next(from, command, ctx)"
             + "raft.append_next(NOBODY, command, ctx)";
+    }
+    in "raft/beyond/check_quorum.rs" of "raft-check-quorum" {
+        "raft-one-follower-is-enough" breaks "raft_resignation::deaf_leader_resigns": "the leader stays in office as long as any follower responds, so it blocks a majority that could elect another",
+            - "if in_touch.count() >= self.quorum() {"
+            + "if in_touch.count() > 1 {";
     }
     in "raft/beyond/forward.rs" of "raft-practical" {
         "raft-drops-early-messages" breaks "replicated_log::no_backlog": "the leader drops each forwarded message that arrives before its turn, so a backlog shrinks by only a message or two with each heartbeat",
