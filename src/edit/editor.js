@@ -78,6 +78,11 @@ class ProgramEditor {
         this.#aboutDrafts.before(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "alert" }));
     }
 
+    /** Shows a notice above the code that is no warning. @param {string} text @param {HTMLButtonElement[]} buttons */
+    invite(text, ...buttons) {
+        this.#aboutDrafts.before(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "status", className: "program-notice program-invitation" }));
+    }
+
     /** @param {string} text @param {HTMLButtonElement[]} buttons */
     static #notice(text, ...buttons) {
         return make("div", { class: "program-notice" }, make("span", {}, text), ...buttons);

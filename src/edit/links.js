@@ -8,6 +8,8 @@
 
 class EditLink {
     static DAMAGED = "The code in this link cannot be opened: the link is incomplete, or comes from another version of the notebook.";
+    /** The edit of the front page's *Break it*. It is the notebook's own, so it needs no warning. */
+    static #INVITATION = { edit: "fifo_link", find: "while let", put: "if let" };
     /** A short link could otherwise inflate to gigabytes. */
     static #MOST_BYTES = 1_000_000;
 
@@ -27,6 +29,11 @@ class EditLink {
         const code = parts.has("edit") ? parts.get("code") : null;
         const files = code === null ? undefined : EditLink.#filesIn(code);
         return { find: parts.get("find"), put: parts.get("put"), files, isDamaged: code !== null && !files };
+    }
+
+    /** Returns whether an address carries the front page's edit, and nothing else. @param {string} fragment */
+    static isInvitation(fragment) {
+        return String(new URLSearchParams(fragment.slice(1))) === String(new URLSearchParams(EditLink.#INVITATION));
     }
 
     /** @param {string} code @returns {Map<string, string> | undefined} */

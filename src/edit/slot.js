@@ -127,8 +127,10 @@ class EditorSlot {
         const panel = this.open(linked);
         const edited = panel.tabs.files.filter(({ draft }) => draft.isEdited);
         const names = edited.map(({ file }) => file.tab).join(", ") || "nothing";
-        panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. It is not stored unless you keep it.`,
-            button("Keep as my draft", () => this.#keep(linked)), button("Discard", () => this.#mayLeave() && this.#showOwnDrafts()));
+        const choices = [button("Keep as my draft", () => this.#keep(linked)), button("Discard", () => this.#mayLeave() && this.#showOwnDrafts())];
+        const { find, put } = EditLink.read(location.hash);
+        if (EditLink.isInvitation(location.hash)) panel.invite(`We have changed one word in ${names}: “${find}” is now “${put}”. Press Run to see what breaks.`, ...choices);
+        else panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. It is not stored unless you keep it.`, ...choices);
         for (const tab of edited) {
             panel.tabs.select(tab);
             tab.editor.showChanges(true);

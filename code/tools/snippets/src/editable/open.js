@@ -2,6 +2,9 @@
 // to it. Nothing of the editor is loaded until the reader reaches for it, or has a draft that a listing must show.
 /* global labLoad, path_to_root, EditorSlot */
 
+// A link to an editor would show the top of the page and then jump, so the text waits for the editor, though not for long.
+if (location.hash.startsWith("#edit=")) document.querySelector("main")?.animate({ opacity: [0, 0] }, { id: "awaits-editor", duration: 4000 });
+
 document.addEventListener("DOMContentLoaded", () => {
     const STYLES = ["code.css", "editor.css", "report.css"];
     const EDITOR = ["libraries", "links", "code", "drafts", "tabs", "interruption", "runner", "editor", "listing", "slot"];
@@ -115,12 +118,13 @@ document.addEventListener("DOMContentLoaded", () => {
     }
 
     /** Follows an address such as `#edit=fifo_link&find=while`, as src/edit/links.js describes it. */
-    function followAddress() {
+    async function followAddress() {
         const name = new URLSearchParams(location.hash.slice(1)).get("edit");
         const named = (/** @type {string} */ wanted) => [...boxes.keys()].find((box) => box.dataset.name === wanted);
         // The page may have lost a listing since the link was made.
         const box = name && (named(name) ?? named(name.replace(/\.\d+$/, "")));
-        if (box) void withSlot(box, (slot) => slot.openAtAddress());
+        if (box) await withSlot(box, (slot) => slot.openAtAddress());
+        for (const animation of document.getAnimations()) if (animation.id === "awaits-editor") animation.cancel();
     }
 
     /** @param {HTMLElement} box */
@@ -144,7 +148,7 @@ document.addEventListener("DOMContentLoaded", () => {
     }
     nameBoxes();
     showDrafts();
-    followAddress();
+    void followAddress();
     reopenInterrupted();
     for (const change of ["storage", "pageshow", "notebook-draft"]) addEventListener(change, showDrafts);
     addEventListener("hashchange", followAddress);
