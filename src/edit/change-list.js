@@ -11,13 +11,10 @@ class ChangeList {
         return make("div", { class: "report-side", "data-side": side }, make("b", {}, side), make("div", {}, ...content));
     }
 
-    /** @param {SourceEdit} edit @param {SourceHunk[]} reached those that come first @param {(place: CodePlace) => void} goTo */
-    static of({ hunks, substantial }, reached, goTo) {
-        // A declaration or an added line is less often the mistake than a statement that has changed.
-        const weight = (/** @type {SourceHunk} */ { inside, removed }) => (inside && inside.name !== "new" ? 2 : 0) + Number(removed.length > 0);
-        const all = [...new Set([...reached, ...substantial.toSorted((a, b) => weight(b) - weight(a)), ...hunks])];
-        const listings = all.map((hunk) => ChangeList.#listing(hunk, goTo));
-        const further = listings.splice(Math.min(ChangeList.#MOST.hunks, substantial.length || hunks.length));
+    /** @param {SourceEdit} edit @param {SourceHunk[]} first those that come first @param {(place: CodePlace) => void} goTo */
+    static of({ hunks }, first, goTo) {
+        const listings = [...new Set([...first, ...hunks])].map((hunk) => ChangeList.#listing(hunk, goTo));
+        const further = listings.splice(ChangeList.#MOST.hunks);
         const title = further.length === 1 ? "Your other change" : `Your ${further.length} other changes`;
         return make("div", { class: "report-changes" }, ...listings, further.length > 0 && VerdictReport.fold(title, make("div", {}, ...further)));
     }

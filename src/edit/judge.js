@@ -1,6 +1,6 @@
 // Gets the verdict on a program: from the thorough judge, under `cargo book serve` or in this page, and else from its own quick runs.
 /* global isLibraryAsRecorded, JoinedProgram, labLoad, PageJudge, RecordedEdit, runLocally, runOnPlayground, RustDiagnostics */
-/* exported judgeProgram, ProgramJudge, recordedVerdict */
+/* exported judgeAgain, judgeProgram, ProgramJudge, recordedVerdict */
 
 /** @typedef {{ signal: AbortSignal, onProgress: (progress: VerdictProgress) => void }} JudgeWatch */
 
@@ -24,6 +24,21 @@ async function judgeProgram(program, files, watch) {
         if (!watch.signal.aborted) return { outcome: "unjudged", headline: `The program could not be judged: ${error}` };
     }
     return { outcome: "unjudged", headline: "Stopped.", steps: steps.map((it) => (it.is === "running" ? { ...it, is: "not graded" } : it)) };
+}
+
+/**
+ * Judges other files with only the judge that has given an earlier verdict, and so with at most one request. It never rejects.
+ * @param {EditableProgram} program @param {ProgramFile[]} files @param {Verdict} earlier @param {JudgeWatch} watch
+ * @returns {Promise<Verdict>}
+ */
+async function judgeAgain(program, files, earlier, watch) {
+    try {
+        const verdict = await new ProgramJudge(program, files).judgeWith(earlier.judge, watch);
+        if (!watch.signal.aborted) return verdict;
+    } catch (error) {
+        if (!watch.signal.aborted) return { outcome: "unjudged", headline: error instanceof Error ? error.message : "This page cannot load its scripts." };
+    }
+    return { outcome: "unjudged", headline: "You have stopped it." };
 }
 
 /** Returns the verdict on the unedited program, if its output was recorded. @param {EditableProgram} program */
@@ -91,6 +106,15 @@ class ProgramJudge {
         return this.#completed(thorough, watch);
     }
 
+    /** Uses one judge, and does not fall back on the other. @param {Verdict["judge"]} judge @param {JudgeWatch} watch @returns {Promise<Verdict>} */
+    async judgeWith(judge, watch) {
+        if (judge !== "thorough") return this.#judgeQuickly(watch);
+        if (this.#quick.unbalanced) return { outcome: "invalid", headline: "A bracket has no partner." };
+        const verdict = await (this.#runner.token ? this.#judgeLocally(watch) : this.#judgeInPage(watch));
+        if (!verdict) return { outcome: "unjudged", headline: "The thorough judge cannot run this part of your edit." };
+        return verdict.outcome === "accident" ? this.#ofAccident(verdict) : verdict;
+    }
+
     #edited() {
         return this.#files.filter(({ text }, index) => text !== this.#program.files[index].text);
     }
@@ -101,8 +125,12 @@ class ProgramJudge {
         return !isExercise && this.#edited().some(({ module }) => !judge || (judge.judged.includes(module) && !judge.unreached.includes(module)));
     }
 
-    /** Adds the line of the handler that does not return. @param {Verdict} verdict @returns {Verdict} */
-    #withHandler(verdict) {
+    /**
+     * Adds the line of a handler that does not return. A run that cannot be finished is not compared with the original's.
+     * @param {Verdict} judged @returns {Verdict}
+     */
+    #ofAccident(judged) {
+        const verdict = { ...judged, original: undefined, remarks: judged.remarks?.filter((it) => !it.startsWith("The original ")) };
         const { handler } = verdict;
         const file = handler && [...this.#edited(), ...this.#files.slice(1)].find(({ text }) => text.includes(`fn ${handler}(`));
         if (!file) return verdict;
@@ -120,7 +148,7 @@ class ProgramJudge {
             const why = isDescribed ? ProgramJudge.#BEYOND : ProgramJudge.#UNFIT;
             return quick.outcome === "holds" ? ProgramJudge.#withRemark(quick, why) : quick;
         }
-        if (thorough.outcome === "accident") return this.#withHandler(thorough);
+        if (thorough.outcome === "accident") return this.#ofAccident(thorough);
         const isOwn = thorough.outcome === "broken" && this.#program.isExercise && this.#edited().length > 0;
         if (isOwn) return ProgramJudge.#withRemark(thorough, ProgramJudge.#OWN);
         if (thorough.outcome !== "holds") return thorough;

@@ -1,11 +1,11 @@
 // The part of a report that says how the edit's run differs from the original's, and leads to the violation and to that run.
 // Effects are told in the sentences of the picture.
-/* global button, ChangeList, fill, labList, make, RunDifferences, VerdictReport */
+/* global button, ChangeList, fill, labList, make, RunDifferences, RunValues, VerdictReport */
 /* exported RunComparison */
 
 class RunComparison {
-    /** The greatest numbers of effects, of fields and of faults in a sentence, and of the characters of a value, of one beside an effect, and of a fault. */
-    static #MOST = { acts: 4, fields: 2, faults: 3, value: 90, aside: 24, fault: 90 };
+    /** The greatest numbers of effects, of fields and of faults in a sentence, and of the characters of a value, of a field beside an effect, and of a fault. */
+    static #MOST = { acts: 4, fields: 2, faults: 3, value: 90, aside: 60, fault: 90 };
 
     element = make("div", { class: "report-difference" });
     /** The part whose place is below the picture. */
@@ -20,26 +20,30 @@ class RunComparison {
         this.#view = view;
         this.#original = original;
         original.element.hidden = true;
-        const differences = new RunDifferences(view, original, edit, isStandstill);
-        const { first, rival, origin, isUnclear } = differences;
-        this.#first = first;
-        const doubt = `It is unclear which difference leads to the violation. ${rival ? "One is" : "It may be the one"} at `;
-        const opening = isUnclear ? doubt : "The first difference that matters is at ";
+        // With several changes, a difference may come from a harmless one.
+        const isComparable = edit.changes.length === 1 && !edit.isRewritten;
+        const { origin, outside } = isComparable ? new RunDifferences(view, original, isStandstill) : {};
+        this.#first = origin;
+        const isLater = outside && outside !== origin;
+        const name = view.nameOf(origin?.event.node);
+        const opening = isLater && origin?.fields.length ? `Your change alters the state of ${name} at ` : "Your change takes effect at ";
         const parts = [
-            first ? this.#difference(opening, first, !origin) : VerdictReport.prose(RunComparison.#whyNone(differences, edit)),
-            origin && this.#difference("The node's state has differed since ", origin, true),
-            rival && this.#difference("Another is at ", rival, false),
+            origin && this.#difference(opening, origin),
+            isLater && this.#difference(`That first shows outside ${name} at `, outside),
         ];
-        const changes = ChangeList.of(edit, [first, origin, rival].flatMap((it) => it?.hunks ?? []), goTo);
+        const changes = ChangeList.of(edit, [], goTo);
         // On a phone, the changed lines would push the picture out of the window.
         const isNarrow = matchMedia("(max-width: 500px)").matches;
-        fill(this.element, ...parts, this.#undrawn([origin, rival]), this.#faults(), this.#absent(), !isNarrow && changes);
-        fill(this.ways, isNarrow && changes, make("p", { class: "report-ways" }, first && button("Go to the violation", () => this.#reveal(view, view.violation)), this.#switch));
+        fill(this.element, ...parts, this.#undrawn(outside), this.#faults(), this.#absent(), !isNarrow && changes);
+        fill(this.ways, isNarrow && changes, make("p", { class: "report-ways" }, (origin || this.opening !== view.violation) && button("Go to the violation", () => this.#reveal(view, view.violation)), this.#switch));
     }
 
     /** The index of the event at which the edit's run opens. */
     get opening() {
-        return this.#first ? this.#view.events.indexOf(this.#first.event) : this.#view.violation;
+        const { events, violation } = this.#view;
+        // The end of a run may show only retransmissions.
+        const event = this.#first?.event ?? events.findLast(({ isMarked, records }) => isMarked && records.length > 0);
+        return event ? events.indexOf(event) : violation;
     }
 
     /** @param {boolean} isShown */
@@ -56,30 +60,23 @@ class RunComparison {
         view.offer(this.ways);
     }
 
-    /** @param {RunDifferences} differences @param {SourceEdit} edit */
-    static #whyNone({ areParallel }, { isRewritten }) {
-        if (isRewritten) return "Your code is a design of its own, so it is not compared with the original.";
-        return areParallel ? "In the part of this run that is shown, no effect or field differs from the original's."
-            : "The original's run goes differently, but it is unclear which difference leads to the violation.";
-    }
-
     /** Creates a link to an event of the edit's run. @param {RunEvent} event */
     #time(event) {
         return button(event.time, () => this.#reveal(this.#view, this.#view.events.indexOf(event)), { class: "report-place", title: "Show this event" });
     }
 
-    /** @param {string} opening @param {RunDifference} difference @param {boolean} hasFields whether fields are shown even if effects differ */
-    #difference(opening, difference, hasFields) {
+    /** @param {string} opening @param {EventPair} difference */
+    #difference(opening, difference) {
         const { event, original, fields, stale } = difference;
         event.isDifferent = original.isDifferent = true;
         const isCut = Boolean(event.crash ?? original.crash) && difference.acts.length > 0;
         const sides = isCut ? this.#untilCrash(difference) : this.#effects(difference);
         const isSilent = sides.every(({ length }) => length === 0);
-        const fresh = fields.filter(({ name }) => !stale.includes(name));
-        const isShort = (/** @type {FieldDifference} */ { yours, theirs }) => [yours, theirs].every(({ items }) => items.join(", ").length <= RunComparison.#MOST.aside);
-        const told = isSilent ? [...new Set([...fresh, ...fields])] : hasFields && !isCut && event.content === original.content ? fresh.filter(isShort) : [];
-        for (const field of told.slice(0, RunComparison.#MOST.fields)) {
-            for (const side of [0, 1]) sides[side].push(RunComparison.#field(field, side));
+        const isShort = (/** @type {(string | Node)[][]} */ sentences) => sentences.every((it) => make("p", {}, ...it).textContent.length <= RunComparison.#MOST.aside);
+        // Fields are compared only from the same state.
+        const told = (stale.length > 0 || isCut ? [] : fields.map(RunComparison.#field)).filter((it) => isSilent || isShort(it));
+        for (const sentences of told.slice(0, RunComparison.#MOST.fields)) {
+            for (const side of [0, 1]) sides[side].push(sentences[side]);
         }
         const row = (/** @type {"yours" | "original"} */ name, /** @type {(string | Node)[][]} */ sentences) =>
             sentences.length > 0 && ChangeList.row(name, ...sentences.flatMap((sentence) => [...sentence, ". "]));
@@ -91,13 +88,13 @@ class RunComparison {
         return make("div", { class: "report-contrast" }, says, ...(isOnlyYours ? rows.reverse() : rows));
     }
 
-    /** Says so if both sides have the same indications in another order. @param {RunDifference} difference */
+    /** Says so if both sides have the same indications in another order. @param {EventPair} difference */
     static #aboutMoved({ acts }) {
         const moved = acts.filter(({ isMoved }) => isMoved);
         return moved.length > 0 && (moved.length === acts.length ? " The same happens in another order." : " Some effects come in another order.");
     }
 
-    /** Says so if the two handlers ask for the same effects, of which the crash lets different ones happen. @param {RunDifference} difference */
+    /** Says so if the two handlers ask for the same effects, of which the crash lets different ones happen. @param {EventPair} difference */
     static #aboutOrder({ event, original }) {
         const [yours, theirs] = [event, original].map(({ printedEffects = [] }) => printedEffects);
         const isAmong = (/** @type {string[]} */ some, /** @type {string[]} */ all) => some.length > 0 && some.every((effect) => all.includes(effect));
@@ -105,7 +102,7 @@ class RunComparison {
         return ` Your handler has the same effects in another order${yours.length > theirs.length ? ", and repeats one" : ""}.`;
     }
 
-    /** Returns for your side and for the original's all that happens before a crash, and what it prevents. @param {RunDifference} difference */
+    /** Returns for your side and for the original's all that happens before a crash, and what it prevents. @param {EventPair} difference */
     #untilCrash({ event, original }) {
         return [event, original].map(({ acts = [], crash, node }) => {
             const name = this.#view.nameOf(node);
@@ -114,14 +111,16 @@ class RunComparison {
         });
     }
 
-    /** Returns for your side and for the original's the sentences about the effects in which they differ. @param {RunDifference} difference */
-    #effects({ event, original, acts }) {
-        const told = acts.filter(({ yours, theirs }) => (yours?.says ?? true) && (theirs?.says ?? true) && (yours ?? theirs)?.kind !== "Facts");
+    /** Returns for your side and for the original's the sentences about the effects in which they differ. @param {EventPair} difference */
+    #effects({ event, original, acts, fields, stale }) {
+        // If both versions store their differing states, the fields say the same more briefly.
+        const isStateStored = (/** @type {ActDifference} */ { yours, theirs }) => yours?.kind === "Store" && theirs && fields.length + stale.length > 0;
+        const told = acts.filter((it) => (it.yours?.says ?? true) && (it.theirs?.says ?? true) && (it.yours ?? it.theirs)?.kind !== "Facts" && !isStateStored(it));
         const sides = [0, 1].map((side) => this.#sentences(told.flatMap(({ yours, theirs }) => {
             const act = [yours, theirs][side];
             // A label may leave out the very part that differs.
             const parts = yours && theirs && yours.says === theirs.says ? this.#contrast(yours, theirs) : [];
-            return act ? { act, parts: parts.map((part) => [part[2], part[side]]) } : [];
+            return act ? { act, parts: parts.map((part) => [part[2], RunValues.plain(part[side])]) } : [];
         })));
         // The node may do the same once, but not twice.
         const lacking = (/** @type {RunEvent} */ { acts: own = [] }, /** @type {"yours" | "theirs"} */ other) =>
@@ -149,8 +148,17 @@ class RunComparison {
         return more > 0 ? [...sentences, [`${more} more ${more === 1 ? "effect follows" : "effects follow"}`]] : sentences;
     }
 
+    /** Says for both sides what a field is after the event. Of a struct, it names only the parts that differ. @param {FieldDifference} field @returns {(string | Node)[][]} */
+    static #field(field) {
+        const { name, yours, theirs } = field;
+        const parts = RunValues.differingFields(...[yours, theirs].map(({ open, items, close }) => open + items.join(", ") + close)).slice(0, RunComparison.#MOST.fields);
+        if (parts.length === 0) return [0, 1].map((side) => RunComparison.#wholeField(field, side));
+        const told = (/** @type {number} */ side) => parts.flatMap((part, index) => [index > 0 ? " and " : ", ", make("code", {}, part.name), " is ", make("mark", {}, RunComparison.#cut(part.values[side]))]);
+        return [0, 1].map((side) => ["In ", name ? make("code", {}, name) : "the state", ...told(side)]);
+    }
+
     /** Says what a field is after the event on one side, and marks the elements that the other side lacks. @param {FieldDifference} field @param {number} side */
-    static #field({ name, yours, theirs, isKept }, side) {
+    static #wholeField({ name, yours, theirs, isKept }, side) {
         const [{ open, items, close }, other] = side === 0 ? [yours, theirs] : [theirs, yours];
         const isShared = (/** @type {string} */ item) => other.items.includes(item);
         const isLong = items.join(", ").length > RunComparison.#MOST.value && items.some(isShared);
@@ -166,11 +174,10 @@ class RunComparison {
         return text.length > most ? `${text.slice(0, most)}…` : text;
     }
 
-    /** The picture has the events of lower layers only while it stands at one of them. @param {(RunDifference | undefined)[]} differences */
-    #undrawn(differences) {
-        const times = differences.flatMap((difference) => (difference?.event.isHidden ? difference.event.time : []));
-        return times.length > 0 && !this.#first?.event.isHidden
-            && VerdictReport.prose(`The picture leaves out the lower layers. To see what happens at ${labList(times)}, click the time above.`);
+    /** The picture has the events of lower layers only while it stands at one of them. @param {EventPair} [difference] */
+    #undrawn(difference) {
+        return difference?.event.isHidden && !this.#first?.event.isHidden
+            && VerdictReport.prose(`The picture leaves out the lower layers. To see what happens at ${difference.event.time}, click the time above.`);
     }
 
     /** Shrinking takes nodes out of a run. Their crash at 0 ms is often above the part of the picture that is in view. */

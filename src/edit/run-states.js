@@ -1,5 +1,5 @@
 // The fields of the nodes in a judged run, and how each event changes them.
-/* global fill, make, VerdictReport */
+/* global fill, make, RunValues, VerdictReport */
 /* exported RunStates */
 
 class RunStates {
@@ -19,7 +19,8 @@ class RunStates {
         this.#histories = names.map(() => []);
         const types = RunStates.#typeNames(fields);
         for (const [index, [record, node]] of states.entries()) {
-            this.#histories[node]?.push({ record, fields: fields[index].filter(({ name }) => !types.has(name)) });
+            const shown = fields[index].filter(({ name }) => !types.has(name)).map((field) => ({ ...field, items: field.items.map(RunValues.plain) }));
+            this.#histories[node]?.push({ record, fields: shown });
         }
         const all = this.#histories.flat().map((state) => state.fields);
         this.#constants = all[0]?.filter(({ name, printed }) => all.every((others) => others.find((it) => it.name === name)?.printed === printed)) ?? [];
@@ -66,11 +67,6 @@ class RunStates {
         const parents = first.filter(({ name }, index) => first[index + 1]?.name.startsWith(`${name}.`));
         const constant = parents.filter(({ name, items }) => states.every((fields) => fields.find((it) => it.name === name)?.items[0] === items[0]));
         return new Set(constant.map(({ name }) => name));
-    }
-
-    /** Returns the fields of a node once it has started. @param {number} node */
-    firstFields(node) {
-        return this.#histories[node][0]?.fields ?? [];
     }
 
     /** @param {number} record @param {number} node */

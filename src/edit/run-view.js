@@ -4,7 +4,7 @@
 
 class RunView {
     static #FILES = ["lab.css", "diagram.css", "picture", "../edit/run-view.css",
-        ...["report-path", "report-events", "run-events", "run-pictures", "run-states"].map((name) => `../edit/${name}`)];
+        ...["report-path", "report-events", "run-events", "run-pictures", "run-values", "run-states"].map((name) => `../edit/${name}`)];
     /** The number of latest events whose output is unfolded at first. */
     static #PRINTS_SHOWN = 10;
     /** The number of views so far, which makes the ids in their pictures unique. */

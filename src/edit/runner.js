@@ -1,8 +1,12 @@
 // Run and Stop: has a program judged, and shows the verdict.
-/* global button, fill, judgeProgram, make, path_to_root, recordedVerdict, RunInterruption, VerdictReport */
+/* global button, ChangeExperiment, fill, judgeProgram, labLoad, make, path_to_root, ProgramJudge, recordedVerdict, RunInterruption, SourceEdit, VerdictReport */
 /* exported RunControls */
 
 class RunControls {
+    static #EDIT_SCRIPTS = ["source-changes", "source-edit", "partial-edit", "change-search", "experiment"].map((name) => `../edit/${name}`);
+    /** The remark with which a judge says that its comparison with the original has found no difference. */
+    static #SAME_RUNS = /^No run behaved differently from the original/;
+    static #UNTESTED = "Your edit was not shown to be tested.";
     /** The controls that started the latest run. A page runs one program at a time. @type {RunControls | undefined} */
     static #latest;
 
@@ -13,6 +17,8 @@ class RunControls {
     #running;
     /** The verdict of the last run, and the files that it is about. @type {{ verdict: Verdict, files: ProgramFile[] } | undefined} */
     #judged;
+    /** The search for the guilty change of that verdict. @type {ChangeExperiment | undefined} */
+    #experiment;
     #showsRecording = false;
     /** Whether the page was reloaded during the last run. */
     #wasInterrupted;
@@ -32,10 +38,7 @@ class RunControls {
     }
 
     async run() {
-        RunControls.#latest?.stop();
-        RunControls.#latest = this;
-        const running = new AbortController();
-        this.#setRunning(running);
+        const running = this.#begin();
         const files = this.#tabs.files.map(({ file, draft }) => ({ ...file, text: draft.text }));
         const onProgress = (/** @type {VerdictProgress} */ progress) => {
             if (this.#running === running) this.#report.progress(progress);
@@ -44,18 +47,73 @@ class RunControls {
         fill(this.status, "Running …");
         onProgress({ says: "Compiling …" });
         this.output.scrollIntoView({ block: "nearest" });
-        const verdict = await judgeProgram(this.#program, files, { signal: running.signal, onProgress });
+        const [judged, edit] = await Promise.all([judgeProgram(this.#program, files, { signal: running.signal, onProgress }), this.#editOf(files)]);
         // A newer run has taken this one's place.
         if (this.#running !== running) return;
+        const isUntested = judged.outcome === "holds" && edit?.hunks.length !== 0 && judged.remarks?.some((it) => RunControls.#SAME_RUNS.test(it));
+        const verdict = isUntested ? RunControls.#untested(judged) : judged;
         this.#judged = { verdict, files };
-        /** @type {ConstructorParameters<typeof SourceEdit>} */
-        const edit = [this.#program.files, files, /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.masked];
-        this.#report.show(verdict, { notes: verdict.outcome === "unjudged" && !running.signal.aborted ? RunControls.#waysOut() : [], edit: this.#program.isExercise ? undefined : edit });
+        const hasSuspects = edit && ProgramJudge.isFailure(verdict) && (edit.changes.length > 1 || edit.isRewritten);
+        this.#experiment = hasSuspects ? new ChangeExperiment(this.#program, this.#judged, edit, {
+            start: () => void this.#findGuiltyChange(),
+            stop: () => this.stop(),
+            show: () => this.#showExperiment(true),
+            goTo: (place) => this.#tabs.goTo(place),
+        }) : undefined;
+        const needsWaysOut = judged.outcome === "unjudged" && !running.signal.aborted;
+        this.#report.show(verdict, { notes: needsWaysOut ? RunControls.#waysOut() : [this.#experiment?.element], edit: edit && [this.#program.files, files, RunControls.#masked] });
         this.#setRunning(undefined);
         this.update();
         if (this.#isStale()) return;
         this.#tabs.mark(verdict.places ?? []);
-        if (!running.signal.aborted) this.#reveal(verdict);
+        if (!running.signal.aborted) this.#reveal(judged);
+    }
+
+    /** Stops the page's last run, and returns the controller of a new one. */
+    #begin() {
+        RunControls.#latest?.stop();
+        RunControls.#latest = this;
+        const running = new AbortController();
+        this.#setRunning(running);
+        return running;
+    }
+
+    /** @param {string} code */
+    static #masked(code) {
+        return /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.masked(code);
+    }
+
+    /** Returns nothing for an exercise, or if the scripts cannot be loaded: a verdict does not need them. @param {ProgramFile[]} files */
+    async #editOf(files) {
+        if (this.#program.isExercise) return undefined;
+        return labLoad(RunControls.#EDIT_SCRIPTS).then(() => new SourceEdit(this.#program.files, files, RunControls.#masked), () => undefined);
+    }
+
+    /** Turns a pass in runs that all equal the original's into no verdict on the edit. @param {Verdict} pass @returns {Verdict} */
+    static #untested(pass) {
+        return { ...pass, outcome: "unjudged", headline: RunControls.#UNTESTED, steps: undefined, guarantees: undefined };
+    }
+
+    async #findGuiltyChange() {
+        const running = this.#begin();
+        fill(this.status, "Trying your changes one at a time …");
+        await this.#experiment?.run(running.signal);
+        if (this.#running !== running) return;
+        const { top, bottom } = this.#experiment?.element.getBoundingClientRect() ?? new DOMRect();
+        this.#setRunning(undefined);
+        this.#showExperiment(bottom > 0 && top < innerHeight);
+        this.update();
+    }
+
+    /** Shows the report that the experiment has chosen. @param {boolean} isWatched whether the reader is looking at it */
+    #showExperiment(isWatched) {
+        if (!this.#experiment || !this.#judged) return;
+        const { element, shown: { verdict, changes } } = this.#experiment;
+        const hasFocus = isWatched && (element.contains(document.activeElement) || document.activeElement === document.body);
+        this.#report.show(verdict, { notes: [element], edit: [this.#program.files, this.#judged.files, RunControls.#masked, changes] });
+        if (!this.#isStale()) this.#tabs.mark(verdict.places ?? []);
+        if (hasFocus) element.focus({ preventScroll: true });
+        if (isWatched) this.output.scrollIntoView({ block: "start", behavior: "instant" });
     }
 
     stop() {

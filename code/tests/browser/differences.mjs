@@ -1,6 +1,7 @@
 // What a report says about the difference between an edit and the original. page-judge.mjs runs these with the page's judge.
 import assert from "node:assert/strict";
 import { inView, opened, press, retype } from "./editor-hands.mjs";
+import { afterExperiment, ran } from "./experiments.mjs";
 import { judged } from "./judged-edits.mjs";
 import { shownReport, untruths } from "./report-truth.mjs";
 import { sweep } from "./sweeps.mjs";
@@ -31,7 +32,7 @@ async function firstDifference({ page, programs, url }) {
     const line = await retype(box, README[1], README[2]);
     await press(box, "Run");
     const [difference, caption] = [await box.locator(".report-difference").innerText(), box.locator(".run-view-caption:visible")];
-    assert.match(difference, /first difference that matters is at 11 ms: B receives "alfa, 1"[^]*original\s+B delivers bravo[^]*yours\s+B does not/);
+    assert.match(difference, /change takes effect at 11 ms: B receives "alfa, 1"[^]*original\s+B delivers bravo[^]*yours\s+B does not/);
     assert.match(difference, new RegExp(`fifo.rs:${line}, in on_receive:\\s+original\\s+while let.*\\s+yours\\s+if let`));
     assert.match(await caption.innerText(), /^11 ms: B receives "alfa, 1"/);
     await press(box, "Show the original's run");
@@ -46,6 +47,9 @@ async function fromTheFrontPage({ page, url, requests }) {
         await page.goto(`${url}introduction.html`);
         await inView(page.getByRole("link", { name: "Break it" }));
         await page.getByRole("link", { name: "Break it" }).click();
+        assert.match(await page.locator(".program-invitation").innerText(), /“while let” is now “if let”. Press Run/);
+        await inView(page.locator(".program-invitation"));
+        assert.equal(await page.locator(".program-frame [role=alert]").count(), 0);
         await inView(page.locator(".program-run"));
         await page.locator(".program-run").click();
         await page.locator(".report[data-outcome=broken] .run-view:visible").waitFor();
@@ -53,6 +57,32 @@ async function fromTheFrontPage({ page, url, requests }) {
         await inView(page.locator(".run-view:visible .lab-diagram .lab-chosen").first());
     }
     assert.deepEqual(requests, []);
+}
+
+async function withoutJump({ page, url }) {
+    await page.addInitScript(() => {
+        window.tops = new Set();
+        const look = () => {
+            const main = document.querySelector("main:has(.editable-program.ready)");
+            if (main && getComputedStyle(main).opacity !== "0") window.tops.add(Math.round(document.querySelector(".program-frame")?.getBoundingClientRect().top));
+            requestAnimationFrame(look);
+        };
+        look();
+    });
+    await page.goto(`${url}introduction.html`);
+    await page.getByRole("link", { name: "Break it" }).click();
+    await page.waitForFunction("window.tops?.size > 0");
+    await page.waitForLoadState("networkidle");
+    const tops = await page.evaluate("[...tops]");
+    assert.ok(Math.max(...tops) - Math.min(...tops) <= 2, `the editor was seen at ${tops}`);
+}
+
+async function otherLinks({ page, programs, url }) {
+    for (const rest of ["put=if+let+", "put=if+let&code=" + await page.evaluate(`labLoad(["../edit/libraries", "../edit/links"]).then(() => EditLink.fragment("", { "": "fn main() {}" }).split("code=")[1])`)]) {
+        await page.goto("about:blank");
+        await page.goto(`${url}${programs.get("fifo_link").page}#edit=fifo_link&find=while+let&${rest}`);
+        assert.match(await page.locator(".program-notice").innerText(), /comes from a link.*Read it before you run it/);
+    }
 }
 
 async function falseSentences({ page, programs }) {
@@ -76,52 +106,70 @@ async function falseSentences({ page, programs }) {
 async function harmlessChanges(tools) {
     const renumbered = [["fifo.rs", "PerNode::new(n, 1)", "PerNode::new(n, 0)"], ["fifo.rs", "(msg, self.last_sent[to])", "(msg, self.last_sent[to] - 1)"]];
     const said = await differenceOf(tools, "fifo_link", [...renumbered, README]);
-    assert.match(said, /that matters is at 11 ms[^]*original\s+B delivers bravo[^]*if let[^]*last_sent\[to\] - 1/);
+    assert.match(said, /last_sent\[to\] - 1[^]*if let/);
+    assert.equal(await tools.page.locator(".report-contrast").count(), 0);
 }
 
 async function renamedAndSlower(tools) {
-    const renamed = await differenceOf(tools, "failure_detector", [renaming(tools, "failure_detector", "Heartbeat", "Ping"), NEVER_RESTORES]);
-    const slower = await differenceOf(tools, "failure_detector", [["heartbeat.rs", "PerNode::new(n, timeout)", "PerNode::new(n, timeout + MILLIS)"], NEVER_RESTORES]);
-    assert.match(renamed, /that matters is at[^]*original\s+\w restores/);
-    assert.match(slower, /unclear which difference|original\s+\w restores/);
+    for (const harmless of [renaming(tools, "failure_detector", "Heartbeat", "Ping"), ["heartbeat.rs", "PerNode::new(n, timeout)", "PerNode::new(n, timeout + MILLIS)"]]) {
+        const said = await afterExperiment(tools, "failure_detector", [harmless, NEVER_RESTORES]);
+        assert.match(said, /guilty change[^]*original\s+\w restores/);
+        assert.doesNotMatch(said, /Ping|MILLIS/);
+    }
 }
 
 async function otherNumbers(tools) {
-    const clock = await differenceOf(tools, "lamport_clock", [["lamport.rs", "t: 0,", "t: 100,"], ["lamport.rs", "self.t.max(t) + 1", "(self.t + 1).max(t)"]]);
-    assert.match(clock, /unclear which difference[^]*Another is at [\d.]+ ms: \w receives/);
+    const clock = await afterExperiment(tools, "lamport_clock", [["lamport.rs", "t: 0,", "t: 100,"], ["lamport.rs", "self.t.max(t) + 1", "(self.t + 1).max(t)"]]);
+    assert.match(clock, /guilty change[^]* at [\d.]+ ms: \w receives[^]*\(self.t \+ 1\).max/);
     const onlyIfNewer = ["quorum/abd.rs", "}\n        ctx.send(from, Packet::Ok(op));", "    ctx.send(from, Packet::Ok(op));\n        }"];
-    const register = await differenceOf(tools, "abd", [["quorum/abd.rs", "self.last_set += 1;", "self.last_set += 10;"], onlyIfNewer]);
-    assert.match(register, /One is at[^]*original\s+\w sends ok[^]*Another is at[^]*\(t10\)/);
-    assert.doesNotMatch(register, /has differed since/);
+    const register = await afterExperiment(tools, "abd", [["quorum/abd.rs", "self.last_set += 1;", "self.last_set += 10;"], onlyIfNewer]);
+    assert.match(register, /guilty change[^]*original\s+\w sends ok/);
+    assert.doesNotMatch(clock + register, /t: 100|\+= 10|\(t10\)/);
 }
 
 async function startingNumber(tools) {
-    const said = await differenceOf(tools, "multi_value_map", [
+    const said = await afterExperiment(tools, "multi_value_map", [
         ["clock: 0,", "clock: 100,"],
         ["!replaces.contains(earlier)", "replaces.last().is_none_or(|newest| earlier > newest)"],
     ].map((edit) => ["crdt/multi_value_map.rs", ...edit]));
-    assert.match(said, /that matters is at[^]*is_none_or[^]*clock: 100/);
-    assert.doesNotMatch(said, /has differed since/);
+    assert.match(said, /guilty change[^]*Your change [^]*is_none_or/);
+    assert.doesNotMatch(said, /clock: 100/);
     const alone = await differenceOf(tools, "lamport_order", [[LAMPORT_ORDER, "self.heard[from] = stamp;", "self.heard[from] = self.time;"]]);
-    assert.match(alone, /has differed since[^]*heard becomes/);
+    assert.match(alone, /alters the state of (\w) at [^]*heard becomes[^]*first shows outside \1 at/);
 }
 
 async function otherSteps(tools) {
-    const clock = await differenceOf(tools, "durable_lamport", [
+    const clock = await afterExperiment(tools, "durable_lamport", [
         ["self.t += 1;", "self.t += 5;"],
         ["self.t.max(t) + 1;\n        ctx.store(Reached(self.t));", "self.t.max(t) + 1;\n        ctx.store(Reached(t));"],
     ].map((edit) => ["clock/durable_lamport.rs", ...edit]));
-    assert.match(clock, /unclear which difference[^]*Another is at[^]*yours\s+\w stores reached/);
-    const eager = await differenceOf(tools, "eager_broadcast", [
+    assert.match(clock, /guilty change[^]*yours\s+\w stores reached/);
+    const eager = await afterExperiment(tools, "eager_broadcast", [
         ["send_seq: 0", "send_seq: 1"],
         ["self.seen.insert((named.sender,", "self.seen.insert((ctx.me,"],
     ].map((edit) => ["broadcast/eager.rs", ...edit]));
-    assert.match(eager, /One is at[^]*original\s+B delivers a1[^]*Another is at/);
-    const order = await differenceOf(tools, "lamport_order", [
+    assert.match(eager, /guilty change[^]*original\s+\w delivers \w1[^]*insert\(\(ctx.me/);
+    const order = await afterExperiment(tools, "lamport_order", [
         ["time: 0,", "time: 10,"],
         ["|(sender, _)| *sender)", "|(sender, _)| *sender != ctx.me)"],
     ].map((edit) => [LAMPORT_ORDER, ...edit]));
-    assert.match(order, /that matters is at.* Some effects come in another order/);
+    assert.match(order, /guilty change[^]*Your change .* in another order/);
+}
+
+async function plainValues(tools) {
+    const said = await differenceOf(tools, "true_time", [["spanner/true_time.rs", "(monotonic - asked) + error", "(monotonic - asked) / 2 + error"]]);
+    assert.match(said, /Your change [^]*latest is [\d.]+ ms/);
+    assert.doesNotMatch(await tools.page.locator(".report").innerText(), /Some\(|unclear/);
+    assert.doesNotMatch(said, /monotonic:|earliest/);
+}
+
+async function panic({ page, programs }) {
+    const edits = [["ch06_paxos.rs", "self.highest.map_or(self.wish, |(_, value)| value)", "self.highest.unwrap().1"]];
+    const { program } = programs.get("ch06_paxos");
+    await shownReport(page, program, edits, (await judged(page, program, edits)).verdict);
+    const said = await page.locator(".report").innerText();
+    assert.match(said, /panics[^]*unwrap\(\).1/);
+    assert.doesNotMatch(said, /[Tt]he original/);
 }
 
 async function longEdit(tools) {
@@ -140,8 +188,10 @@ async function longEdit(tools) {
 
 async function undrawnOrigin(tools) {
     const edit = [LAMPORT_ORDER, "self.time.max(stamp) + 1;", "if from == ctx.me { stamp } else { self.time.max(stamp) + 1 };"];
-    const [, time] = /differed since ([\d.]+ ms): the timer[^]*leaves out the lower layers.* at \1/.exec(await differenceOf(tools, "lamport_order", [edit]));
+    const [, time] = /alters the state of \w at ([\d.]+ ms): the timer/.exec(await differenceOf(tools, "lamport_order", [edit]));
     const diagram = tools.page.locator(".run-view:visible .lab-diagram");
+    assert.match(await diagram.textContent(), /own 0/);
+    await press(tools.page.locator(".report"), "Go to the violation");
     assert.doesNotMatch(await diagram.textContent(), /own 0/);
     await tools.page.locator(".report-contrast").getByRole("button", { name: time, exact: true }).click();
     assert.match(await diagram.textContent(), /own 0/);
@@ -162,10 +212,10 @@ async function drift(tools) {
 
 async function paxos(tools) {
     const counts = [["heard: BTreeSet<NodeId>", "heard: Vec<NodeId>"], ["heard.insert(", "heard.push("], ["heard.insert(", "heard.push("]];
-    const said = await differenceOf(tools, "ch06_paxos", counts.map((edit) => ["ch06_paxos.rs", ...edit]));
-    assert.match(said, /: [PQ] receives[^]*heard.push/);
+    const said = await afterExperiment(tools, "ch06_paxos", counts.map((edit) => ["ch06_paxos.rs", ...edit]));
+    assert.match(said, /compile only together[^]*: [PQ] receives[^]*heard.push/);
     assert.deepEqual(await tools.page.locator(".run-view:visible .lab-names .run-name").allTextContents(), ["P", "A", "B", "C", "Q"]);
-    assert.deepEqual(tools.requests, ["/compile"]);
+    assert.deepEqual(tools.requests, ["/compile", "/compile"]);
 }
 
 async function beyondTheJudge({ page, programs }) {
@@ -181,27 +231,31 @@ async function ownSolution({ page, programs }) {
     assert.equal(verdict.original, undefined);
 }
 
-async function untested({ page, programs }, code, expected) {
-    const { verdict } = await judged(page, programs.get("lamport_clock").program, [["lamport.rs", "ctx.send(", `${code} ctx.send(`]]);
-    assert.match(`${verdict.outcome}: ${verdict.remarks}`, expected);
+async function untested(tools, code, expected) {
+    const box = await ran(tools, "lamport_clock", [["lamport.rs", "ctx.send(", `${code} ctx.send(`]]);
+    assert.match(`${await box.locator(".report").getAttribute("data-outcome")}: ${await box.locator(".report-verdict").innerText()}`, expected);
 }
 
 export const DIFFERENCES = {
     "a report opens at the first difference, and leads to the violation and to the original's run": firstDifference,
-    "harmless changes do not hide the first difference": harmlessChanges,
+    "a report on several changes lists them, and blames none": harmlessChanges,
     "README's edit is one click from the front page, and its report begins with the event in view": fromTheFrontPage,
+    "Break it opens at the editor without a jump": withoutJump,
+    "any other link with code keeps the warning": otherLinks,
     "a false sentence in a report is noticed": falseSentences,
     [sweep("renamed packets and other timeouts are not taken for the cause")]: renamedAndSlower,
     [sweep("other numbers are not taken for the only cause")]: otherNumbers,
     [sweep("a field that only has another starting number explains no difference")]: startingNumber,
     [sweep("other numbers leave a missing effect, a wrong write and another order in view")]: otherSteps,
+    [sweep("of a struct, only the field that differs is shown, without Some")]: plainValues,
+    [sweep("a panic says nothing about the original")]: panic,
     [sweep("a long list of changes leaves the headline and the event in view")]: longEdit,
-    [sweep("a report says so if the picture leaves out an event that it names")]: undrawnOrigin,
+    [sweep("the picture draws an event of a lower layer that the report names")]: undrawnOrigin,
     [sweep("a crash says which effects happened, and another order is called that")]: orderAndCrash,
     "Spanner without its margin fails in a run that the original survives": drift,
-    "Paxos has the judge of the page, its own names and a first difference": paxos,
+    "Paxos has the judge of the page and its own names, and passages that compile only together are one change": paxos,
     [sweep("an Algorithm that needs a whole trace keeps its quick runs")]: beyondTheJudge,
     "a solution of one's own is compared with nothing": ownSolution,
-    "a pass says that an edit which no run reaches was not tested": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^holds: No run behaved differently .* of \d{3,} /),
-    [sweep("a pass does not say so if some runs differ")]: (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: That is no proof/),
+    "an edit that no run reaches is not green": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^unjudged: Your edit was not shown to be tested.\s+No run behaved differently .* of \d{3,} /),
+    [sweep("a pass does not say so if some runs differ")]: (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: Every guarantee holds.*\s+That is no proof/),
 };

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { join } from "node:path";
 import { DIFFERENCES } from "./differences.mjs";
 import { opened, press, retype } from "./editor-hands.mjs";
+import { EXPERIMENTS } from "./experiments.mjs";
 import { judged, openForJudging, programsIn, usePlayground } from "./judged-edits.mjs";
 import { shownReport } from "./report-truth.mjs";
 import { sweep } from "./sweeps.mjs";
@@ -202,6 +203,7 @@ const TESTS = {
     "a run can be taken over": takeOver,
     "at most eight programs warn": fewWarnings,
     ...DIFFERENCES,
+    ...EXPERIMENTS,
 };
 
 export async function testPageJudge({ browser, folder, playground, test, url }) {

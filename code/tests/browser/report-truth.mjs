@@ -13,7 +13,7 @@ const NOUNS = { send: "Send", write: "Store", indication: "Deliver" };
 
 /** Shows the report on an edit, and returns its parts as text. */
 export async function shownReport(page, program, edits, verdict) {
-    await page.evaluate(`labLoad(["dom", ...["libraries", "code", "report", "run-view", "report.css"].map((name) => "../edit/" + name)]).then(() => {
+    await page.evaluate(`labLoad(["dom", ...["libraries", "code", "report", "run-view", "source-changes", "report.css"].map((name) => "../edit/" + name)]).then(() => {
         const report = new VerdictReport({ goTo() {} });
         document.querySelector("main").replaceChildren(report.element);
         report.show(${JSON.stringify(verdict)}, { edit: [...${JSON.stringify([program.files, edited(program, edits)])}, notebook.masked] });

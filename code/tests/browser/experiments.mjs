@@ -1,0 +1,147 @@
+// The search for the guilty change of an edit, in the editor of a published site. page-judge.mjs runs these with the page's judge.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { runInNewContext } from "node:vm";
+import { codeOf, inView, press } from "./editor-hands.mjs";
+import { edited } from "./judged-edits.mjs";
+import { sweep } from "./sweeps.mjs";
+
+const OFFER = "Find the guilty change";
+const inFifo = (...edits) => edits.map((edit) => ["fifo.rs", ...edit]);
+const README = ["while let", "if let"];
+/** It adds a line, so the lines of a trial without it are not the editor's. */
+const HARMLESS = ["self.last_sent[to] += 1;", "let sent = &mut self.last_sent[to];\n        *sent += 1;"];
+const source = (name) => readFileSync(new URL(`../../../src/edit/${name}.js`, import.meta.url), "utf8");
+
+/** Presses a button, and waits for the report and its picture. */
+async function awaited(box, name) {
+    await press(box, name);
+    await box.locator(".program-output[aria-busy=false]").waitFor();
+    if (await box.locator(".report-run > div").count() > 0) await box.locator(".run-view:visible").waitFor();
+}
+
+/** Opens an editor with an edit of one file, runs it, and returns the editor's box. */
+export async function ran({ page, programs, url }, harness, edits) {
+    const { program, page: path } = programs.get(harness);
+    const { tab, text } = edited(program, edits).find((file, index) => file.text !== program.files[index].text);
+    await page.goto("about:blank");
+    await page.goto(`${url}${path}#edit=${harness}`);
+    const box = page.locator(`.editable-program[data-name=${harness}]`);
+    await box.locator(".cm-content").waitFor();
+    for (const button of await box.locator(".program-tabs > button", { has: page.getByText(tab, { exact: true }) }).all()) await button.click();
+    await box.locator(".cm-editor").evaluate((element, insert) => {
+        const view = window.editorLibraries.EditorView.findFromDOM(element);
+        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+    }, text);
+    await awaited(box, "Run");
+    return box;
+}
+
+/** Runs an edit and the experiment, and returns the text of the verdict. */
+export async function afterExperiment(tools, harness, edits) {
+    const box = await ran(tools, harness, edits);
+    await awaited(box, OFFER);
+    return box.locator(".report-verdict").innerText();
+}
+
+async function guiltyChange(tools) {
+    const box = await ran(tools, "fifo_link", inFifo(HARMLESS, README));
+    const [verdict, code, stored] = [box.locator(".report-verdict"), await codeOf(box), await tools.page.evaluate("JSON.stringify(localStorage).match(/notebook-rust-edit.*?if let/)[0]")];
+    const lineOf = (text) => code.split(text)[0].split("\n").length;
+    assert.match(await verdict.innerText(), /You have made 2 changes[^]*\*sent \+= 1[^]*if let/);
+    assert.equal(await box.locator(".report-contrast").count(), 0);
+    await inView(box.getByRole("button", { name: OFFER }));
+    await awaited(box, OFFER);
+    const said = await verdict.innerText();
+    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself[^]*alone passes[^]*original\\s+B delivers bravo`));
+    assert.doesNotMatch(said, /\*sent/);
+    await inView(box.locator(".report-experiment b"));
+    await box.locator(".run-view:visible").getByText("As the code has it").click();
+    await box.locator(".run-view-caption:visible").getByRole("button", { name: `fifo.rs:${lineOf("ctx.deliver")}` }).waitFor();
+    await awaited(box, "Show the report on the whole edit");
+    assert.match(await verdict.innerText(), /guilty change is at[^]*\*sent \+= 1/);
+    assert.equal(await codeOf(box), code);
+    assert.ok((await tools.page.evaluate("JSON.stringify(localStorage)")).includes(stored));
+}
+
+async function combination(tools) {
+    // No message has the number 0, so each change is harmless by itself.
+    const said = await afterExperiment(tools, "fifo_link", inFifo(
+        ["self.last_sent[to] += 1;", "self.last_sent[to] += 1; self.buffer.insert((to, 0), msg.clone());"],
+        ["self.buffer.insert((from, number), msg);", "if !self.buffer.contains_key(&(from, 0)) { self.buffer.insert((from, number), msg); }"]));
+    assert.match(said, /Only a combination fails: fifo.rs:\d+ and fifo.rs:\d+\. Each of these changes passes by itself/);
+}
+
+async function rewrite(tools) {
+    const { text } = tools.programs.get("lamport_order").program.files[1];
+    const rewritten = text.replace("self.heard[from] = stamp;", "self.heard[from] = self.time;").replace(/^( +[^/\s].*[;{}])$/gm, "$1 /* mine */");
+    const box = await ran(tools, "lamport_order", [["broadcast/lamport_order.rs", text, rewritten]]);
+    assert.match(await box.locator(".report-verdict").innerText(), /rewrites most of the algorithm/);
+    assert.equal(await box.locator(".report-offer, .report-contrast").count(), 0);
+}
+
+/** Only the whole edit reaches the stand-in. For each part, the compiler's answer is an error, which is the longest search. */
+async function fewRequests(tools) {
+    const { page, programs, requests } = tools;
+    const { text } = programs.get("fifo_link").program.files[1];
+    const many = text.replace(...README).replace(/^ {4}fn /gm, "    #[inline] fn ");
+    const box = await ran(tools, "fifo_link", inFifo([text, many], HARMLESS));
+    let [open, most, reply] = [0, 0, { json: { success: false, stderr: "error: no\n --> src/lib.rs:1:1" } }];
+    await page.route("**/compile", async (route) => {
+        most = Math.max(most, ++open);
+        await page.evaluate("new Promise(requestAnimationFrame)");
+        open -= 1;
+        if (reply) await route.fulfill(reply);
+    });
+    await awaited(box, OFFER);
+    assert.deepEqual([most, requests], [1, Array(1 + 4).fill("/compile")]);
+    assert.match(await box.locator(".report-experiment").innerText(), /No single change has failed so far[^]*not compile/);
+    reply = { status: 429 };
+    await awaited(box, "Continue the search");
+    assert.match(await box.locator(".report-experiment").innerText(), /has not finished. The Rust Playground has too much to do/);
+    assert.equal(requests.length, 6, "the quick runs do not take over");
+    reply = undefined;
+    await press(box, "Continue the search");
+    await box.getByText("Trial 1 of at most 4").waitFor();
+    await awaited(box, "Stop");
+    assert.match(await box.locator(".report[data-outcome=broken]").innerText(), /You have stopped it/);
+}
+
+/** Whichever of up to eight changes is guilty, and whichever needs another to compile, the search ends with a true answer. */
+function allSearches() {
+    const ChangeSearch = runInNewContext(`${source("source-changes")}\n${source("change-search")}\nChangeSearch`);
+    for (let count = 2; count <= 8; count += 1) {
+        const hunks = Array.from({ length: count }, () => ({ code: { removed: "a", added: "b" } }));
+        for (const guilty of hunks) for (const [needy, needed] of [[], ...hunks.flatMap((one) => hunks.filter((it) => it !== one).map((other) => [one, other]))]) {
+            const search = new ChangeSearch(hunks.map((hunk) => [hunk]));
+            const resultOf = (part) => (part.includes(needy) && !part.includes(needed) ? "invalid" : part.includes(guilty) ? "fails" : "passes");
+            for (let part; (part = search.next(4 - search.trials.length % 4));) search.note({ hunks: part, result: resultOf(part) }, []);
+            const numbers = (some) => Array.from(some, (hunk) => hunks.indexOf(hunk)).sort();
+            assert.deepEqual(Array.from(search.changes, numbers), [numbers(guilty === needy ? [guilty, needed] : [guilty])]);
+            if (!needy && count <= 5) assert.ok(search.trials.length <= 4, `${search.trials.length} trials for ${count} changes`);
+        }
+    }
+}
+
+async function grouping({ page, programs }) {
+    const { program } = programs.get("fifo_link");
+    const sizes = (...edits) => page.evaluate(`labLoad(["libraries", "code", "source-changes", "source-edit", "partial-edit"].map((name) => "../edit/" + name)).then(() => {
+        const [before, after] = ${JSON.stringify([program.files, edited(program, inFifo(...edits))])};
+        const edit = new SourceEdit(before, after, notebook.masked);
+        const code = (files) => files.map(({ text }) => text).join().replace(/\\s/g, "");
+        const isExact = [[edit.hunks, after], [[], before]].every(([hunks, files]) => code(new PartialEdit(before, after, edit, hunks).files) === code(files));
+        return isExact && edit.changes.map(({ length }) => length);
+    })`);
+    assert.deepEqual(await sizes(HARMLESS, README), [1, 1]);
+    assert.deepEqual(await sizes(["use ", "const STEP: u64 = 1;\nuse "], ["self.last_sent[to] += 1", "self.last_sent[to] += STEP"], README), [2, 1]);
+    assert.deepEqual(await sizes(["        while let", "        if true {\n        while let"], ["+= 1;\n        }", "+= 1;\n        }\n        }"]), [2]);
+}
+
+export const EXPERIMENTS = {
+    "the experiment finds the guilty change, with the editor's lines, and the code stays": guiltyChange,
+    "the search for a guilty change always ends with a true answer": allSearches,
+    "passages that share a declaration or a bracket are one change": grouping,
+    [sweep("the experiment says so if only a combination fails")]: combination,
+    [sweep("a rewrite is called that, and gets no experiment")]: rewrite,
+    [sweep("a click sends at most four requests, one after another, and can be stopped")]: fewRequests,
+};

@@ -1,0 +1,128 @@
+// Finds the guilty change of a failing edit by judging its changes apart, and says in the report what it has found.
+/* global button, ChangeSearch, fill, judgeAgain, make, PartialEdit, ProgramJudge, VerdictReport */
+/* exported ChangeExperiment */
+
+class ChangeExperiment {
+    /** The number of trials for one click. Each sends at most one request, whose reply can have 23 MB. */
+    static #MOST_TRIALS = 4;
+    /** The number of a trial's passages that are named. */
+    static #MOST_NAMED = 4;
+    /** The verbs for one passage and for several. */
+    static #RESULTS = { fails: ["fails", "fail"], passes: ["passes", "pass"], invalid: ["does not compile", "do not compile"] };
+
+    element = make("div", { class: "report-experiment", tabIndex: -1 });
+    #program;
+    #files;
+    #edit;
+    #actions;
+    #search;
+    /** The verdict on the whole edit. */
+    #whole;
+    /** The verdict on the fewest changes that fail. */
+    #least;
+    #showsWhole = false;
+    /** Why the last trial has no result. */
+    #trouble = "";
+
+    /**
+     * @param {EditableProgram} program @param {{ verdict: Verdict, files: ProgramFile[] }} judged @param {SourceEdit} edit
+     * @param {{ start: () => void, stop: () => void, show: () => void, goTo: (place: CodePlace) => void }} actions `show` draws the report anew
+     */
+    constructor(program, { verdict, files }, edit, actions) {
+        this.#program = program;
+        this.#files = files;
+        this.#edit = edit;
+        this.#actions = actions;
+        this.#whole = this.#least = verdict;
+        this.#search = new ChangeSearch(edit.changes);
+        this.#describe();
+    }
+
+    /** The verdict to show, and the changes that it is about, each as the indexes of its passages. */
+    get shown() {
+        const changes = this.#showsWhole ? this.#edit.changes : this.#search.changes;
+        return { verdict: this.#showsWhole ? this.#whole : this.#least, changes: changes.map((change) => change.map((hunk) => this.#edit.hunks.indexOf(hunk))) };
+    }
+
+    /** Judges parts of the edit, one after another. It never rejects. @param {AbortSignal} signal */
+    async run(signal) {
+        this.#trouble = "";
+        this.#showsWhole = false;
+        for (let left = ChangeExperiment.#MOST_TRIALS; left > 0 && !signal.aborted; left -= 1) {
+            const hunks = this.#search.next(left);
+            if (!hunks) break;
+            const part = new PartialEdit(this.#program.files, this.#files, this.#edit, hunks);
+            const verdict = await judgeAgain(this.#program, part.files, this.#whole, { signal, onProgress: this.#progress(hunks, left) });
+            if (verdict.outcome === "unjudged") {
+                this.#trouble = verdict.headline;
+                break;
+            }
+            const result = ProgramJudge.isFailure(verdict) ? "fails" : verdict.outcome === "invalid" ? "invalid" : "passes";
+            this.#search.note({ hunks, result }, part.undoneAt(verdict.places ?? []));
+            if (result === "fails") this.#least = part.inEditor(verdict);
+        }
+        this.#describe();
+    }
+
+    /** Shows that a trial has begun, and returns the function that shows its progress. @param {SourceHunk[]} hunks @param {number} left */
+    #progress(hunks, left) {
+        const [bar, activity] = [make("progress", { value: 0, "aria-label": "Progress" }), make("span")];
+        const number = ChangeExperiment.#MOST_TRIALS - left + 1;
+        const hasFocus = this.element.contains(document.activeElement);
+        fill(this.element,
+            make("p", { class: "report-prose" }, make("b", {}, `Trial ${number} of at most ${ChangeExperiment.#MOST_TRIALS}: `), "the original with only ", ...this.#links(hunks), "."),
+            make("div", { class: "report-progress", "aria-live": "off" }, button("Stop", this.#actions.stop), bar, activity),
+            this.#results());
+        if (hasFocus) this.element.focus({ preventScroll: true });
+        return (/** @type {VerdictProgress} */ { says, part }) => {
+            bar.value = Number.isFinite(part) ? Number(part) : 0;
+            fill(activity, says);
+        };
+    }
+
+    #describe() {
+        const { trials, changes, isCombination } = this.#search;
+        const isOpen = !this.#edit.isRewritten && !isCombination && Boolean(this.#search.next(ChangeExperiment.#MOST_TRIALS));
+        const offer = button(trials.length > 0 ? "Continue the search" : "Find the guilty change", this.#actions.start, { class: "report-offer", title: "Judges your changes one at a time. Your code stays as it is." });
+        const other = button(this.#showsWhole ? `Show the report on ${changes.length > 1 ? "the changes that fail" : "the guilty change"}` : "Show the report on the whole edit", () => {
+            this.#showsWhole = !this.#showsWhole;
+            this.#describe();
+            this.#actions.show();
+        }, { class: "report-more" });
+        fill(this.element,
+            make("p", { class: "report-prose" }, ...this.#finding(), " ", this.#least !== this.#whole && other),
+            this.#results(),
+            this.#trouble && VerdictReport.prose(`The search has not finished. ${this.#trouble}`),
+            isOpen && offer);
+    }
+
+    /** @returns {(string | Node)[]} */
+    #finding() {
+        const { trials, changes, isCombination } = this.#search;
+        const lead = (/** @type {string} */ text) => make("b", {}, text);
+        if (this.#edit.isRewritten) return ["Your edit rewrites most of the algorithm, so its changes cannot be tried one at a time."];
+        if (trials.length === 0) return [`You have made ${changes.length} changes, and one run cannot show which of them is at fault.`];
+        const places = this.#links(changes.flat());
+        const scope = this.#least === this.#whole ? "" : this.#showsWhole ? " This report is about your whole edit." : " This report leaves out the rest of your edit.";
+        if (isCombination) return [lead("Only a combination fails: "), ...places, ". Each of these changes passes by itself.", scope];
+        if (changes.length > 1) return [lead("No single change has failed so far. "), "These fail together: ", ...places, ".", scope];
+        if (this.#least === this.#whole) return [lead("Your passages compile only together, "), "so they count as one change."];
+        return [lead("The guilty change is at "), ...places, changes[0].length > 1 ? ". These passages belong together, and fail without the others." : ". It fails by itself.", scope];
+    }
+
+    /** Lists the trials, except that of the guilty change. */
+    #results() {
+        const { trials } = this.#search;
+        const least = trials.findLast(({ result }) => result === "fails");
+        const told = trials.filter((trial) => trial !== least || this.#search.changes.length > 1);
+        const parts = told.flatMap(({ hunks, result }, index) => [index > 0 && "; ", ...this.#links(hunks), ` alone ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}`]);
+        return told.length > 0 && make("p", { class: "report-prose report-trials" }, "Trials: ", ...parts, ".");
+    }
+
+    /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
+    #links(hunks) {
+        const links = hunks.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place }) => VerdictReport.link(place, this.#actions.goTo));
+        const all = hunks.length > links.length ? [...links, `${hunks.length - links.length} more`] : links;
+        return all.flatMap((link, index) => (index === 0 ? [link] : [index === all.length - 1 ? " and " : ", ", link]));
+    }
+}
