@@ -15,3 +15,15 @@ pub use crate::verdict::charges::{why, why_step_fails};
 pub use crate::verdict::judge::{StepResult, Steps, grade_steps};
 pub use crate::workers::execute::carry_out;
 pub use crate::workers::tasks::{Played, Tasks};
+
+use distsys::scenarios::{Run, Scenario};
+
+/// A run that breaks a guarantee. `page/needed.rs` finds the faults that it needs for that.
+pub struct Breach<'a> {
+    /// The scenario with the reader's nodes.
+    pub scenario: &'a Scenario,
+    /// The run, which should have been shrunk.
+    pub run: &'a Run,
+    /// The name of the guarantee.
+    pub guarantee: &'a str,
+}

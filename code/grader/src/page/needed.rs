@@ -2,6 +2,7 @@
 //!
 //! Shrinking removes most other faults, but it may run out of time, and it keeps those whose removal makes the run longer.
 
+use crate::foreign::Breach;
 use distsys::layer::{MILLIS, Time};
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{Fate, PacketId, Record, Script, Text, What};
@@ -10,6 +11,13 @@ use distsys::sim::{Fate, PacketId, Record, Script, Text, What};
 const MOST_FAULTS: usize = 24;
 /// The time that a packet takes in a run that has been shrunk.
 const USUAL_DELAY: Time = 10 * MILLIS;
+
+impl Breach<'_> {
+    /// Returns the records of the faults that the run needs, as the judge of Rust finds them.
+    pub fn needed_faults(&self) -> Result<Vec<usize>, String> {
+        faults(self.scenario, self.run, self.guarantee)
+    }
+}
 
 /// Returns the records of the faults and the late packets without any of which the run keeps the guarantee.
 pub(super) fn faults(

@@ -199,18 +199,17 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         report.trace.records.truncate(last as usize + 1);
     }
     let (records, times) = (&report.trace.records, Times::of(&report.trace));
-    // The time and the number of records after the last marked event, at which the lab opens.
-    let mut opening = None;
+    // The time of the last marked event, at which the lab opens.
+    let mut opening = 0;
     uncached(|| {
-        host::tell(&("moment", times.ms(0), false, false));
+        host::tell(&("moment", times.ms(0), false, false, 0));
         let mut world = scenario.open(run)?;
         while let Some(next) = records.get(world.records()) {
             let is_listed = shown.cause.summarised.contains(&world.records());
             let is_marked = shown.cause.marked.iter().any(|it| it.0 == world.records());
-            host::tell(&("moment", times.ms(next.at), is_listed, is_marked));
-            let played = world.play(Move::Next);
-            opening = is_marked.then(|| (next.at, world.records())).or(opening);
-            if played.is_err() {
+            host::tell(&("moment", times.ms(next.at), is_listed, is_marked, world.records()));
+            opening = if is_marked { next.at } else { opening };
+            if world.play(Move::Next).is_err() {
                 break;
             }
         }
@@ -221,7 +220,6 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
         "guarantee": guarantee,
         "says": scenario.promises.iter().find(|it| it.name == told).map(|it| it.says),
         "shown": shown,
-        "address": stage::show(project, run, guarantee, opening.map_or(0, |it| it.0)),
-        "records": opening.map_or(0, |it| it.1),
+        "address": stage::show(project, run, guarantee, opening),
     }))
 }

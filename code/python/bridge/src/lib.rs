@@ -7,12 +7,13 @@ mod node;
 mod pickled;
 mod projects;
 mod reaction;
+mod recording;
 mod stage;
 mod tasks;
 
 use distsys::scenarios::Run;
 use grader::Effort;
-use grader::foreign::Steps;
+use grader::foreign::{Breach, Steps};
 use projects::Project;
 use serde::Deserialize;
 use serde_json::Value;
@@ -30,6 +31,10 @@ enum Question {
     Retry { step: usize, guarantee: String, run: String },
     /// Plays this run, given as JSON, and describes it.
     Replay(String),
+    /// Records a run for the page, as far as it matters for the guarantee. The name is empty if the run passes.
+    Record { guarantee: String, run: String },
+    /// Finds the faults that a run needs to break the guarantee.
+    Faults { guarantee: String, run: String },
     /// Gives the hint with this index about a failure.
     Hint { index: usize, step: usize, guarantee: String, run: String },
     /// Passes a question to the lab of the run that was described last.
@@ -64,6 +69,14 @@ fn answer(project: Project, question: Question) -> Result<Value, String> {
             grading::retry(project, step, &guarantee, read(&run)?)
         }
         Question::Replay(run) => grading::replay(project, &read(&run)?),
+        Question::Record { guarantee, run } => {
+            recording::record(&project.own(), &read(&run)?, &guarantee)
+        }
+        Question::Faults { guarantee, run } => {
+            let breach =
+                Breach { scenario: &project.own(), run: &read(&run)?, guarantee: &guarantee };
+            breach.needed_faults().map(Value::from)
+        }
         Question::Hint { index, step, guarantee, run } => {
             grading::hint(project, index, step, &guarantee, &read(&run)?)
         }
