@@ -3,6 +3,8 @@
 /* global button, ChangeList, fill, labLoad, make, refill, RunComparison, RunView, SourceEdit */
 /* exported VerdictReport */
 
+/** Prepares a view before it starts, and returns what the verdict says about its run. @typedef {(view: RunView) => HTMLElement | undefined} RunExplainer */
+
 class VerdictReport {
     /** One mistake can cause dozens of errors, so further places are folded. */
     static #MOST_PLACES = 4;
@@ -24,22 +26,23 @@ class VerdictReport {
     #activity = make("span");
     #steps = make("div", { class: "report-steps" });
     #verdict = make("div", { class: "report-verdict", "aria-live": "polite" });
+    #cause = make("div");
     #run = make("div", { class: "report-run" });
     #details = make("div", { class: "report-details" });
     #goTo;
-    /** @type {{ close(): void } | undefined} */
+    /** @type {RunView | undefined} */
     #view;
 
     /**
      * @param {object} options
      * @param {(place: CodePlace) => void} options.goTo shows a line in the editor
-     * @param {HTMLElement} [options.picture] shows the runs of a judge that draws them itself
+     * @param {HTMLElement} [options.lab] where the reader takes a run over, if the view cannot do that itself
      */
-    constructor({ goTo, picture }) {
+    constructor({ goTo, lab }) {
         this.#goTo = goTo;
         const progress = make("div", { class: "report-progress" }, this.#bar, this.#activity);
         this.element = make("div", { class: "report", role: "group", "aria-label": "Report", hidden: true },
-            progress, this.#steps, this.#verdict, picture ?? this.#run, this.#details);
+            progress, this.#steps, this.#verdict, this.#run, lab, this.#details);
     }
 
     /** Returns the gist of a verdict, for a status line. @param {Verdict} verdict */
@@ -51,7 +54,7 @@ class VerdictReport {
     clear(steps = []) {
         this.#view?.close();
         this.#view = undefined;
-        for (const part of [this.#verdict, this.#run, this.#details]) fill(part);
+        for (const part of [this.#verdict, this.#cause, this.#run, this.#details]) fill(part);
         this.#showSteps(steps);
         delete this.element.dataset.outcome;
         this.element.ariaBusy = "false";
@@ -70,25 +73,27 @@ class VerdictReport {
     }
 
     /**
+     * Shows a verdict at once, and settles when its run is drawn.
      * @param {Verdict} verdict
-     * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>> & { edit?: ConstructorParameters<typeof SourceEdit> }} [own]
-     *     what a language adds to the verdict and below the picture, and the files before and after an edit
+     * @param {Partial<Record<"notes" | "details", Parameters<typeof make>[2][]>> & { edit?: ConstructorParameters<typeof SourceEdit>, explain?: RunExplainer }} [own]
+     *     what a language adds to the verdict and below the picture, the files before and after an edit, and what explains a run without an original
      */
-    show(verdict, { notes = [], details = [], edit } = {}) {
+    show(verdict, { notes = [], details = [], edit, explain } = {}) {
         const { outcome, headline, broken, remarks, places, guarantees, steps, run } = verdict;
         this.clear(steps ?? []);
-        // The aim of the step is a task for one who writes the algorithm, but would distract from an edit.
-        if (edit) this.#steps.querySelector("p")?.remove();
+        // The aim of the step is a task for one who writes the algorithm, but would distract from an edit. Above an explained run, it would read as the violation.
+        if (edit || (explain && broken)) this.#steps.querySelector("p")?.remove();
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
         fill(this.#verdict,
             make("p", { class: "report-headline" }, ...VerdictReport.#words(headline)),
             broken && VerdictReport.prose(`The broken guarantee: ${broken.replace(/\.$/, "")}.`),
             ...this.places(places ?? []),
+            explain && this.#cause,
             ...(remarks ?? []).map(VerdictReport.prose),
             ...notes);
         fill(this.#details, ...details, VerdictReport.#output(verdict), VerdictReport.#guarantees(guarantees ?? []), VerdictReport.#tried(verdict));
-        if (run) void this.#draw(run, verdict, edit);
+        return run && this.#draw(run, verdict, edit, explain);
     }
 
     /** Scrolls as little as is needed to show the verdict. */
@@ -96,8 +101,22 @@ class VerdictReport {
         this.#verdict.scrollIntoView({ block: "nearest" });
     }
 
-    /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] */
-    async #draw(run, { outcome, judge, headline, original }, edit) {
+    /** Scrolls until the current event of the run is in the window, but not past the headline. */
+    revealRun() {
+        if (!this.#view) return;
+        const scrollToTop = (/** @type {HTMLElement} */ part) => scrollBy({ top: part.getBoundingClientRect().top - this.#menuBar(), behavior: "instant" });
+        scrollToTop(this.element);
+        this.#view.bringIntoView(this.element);
+        if (this.#verdict.getBoundingClientRect().top < this.#menuBar()) scrollToTop(this.#verdict);
+    }
+
+    /** Returns the height that the bar at the top of the page may cover. */
+    #menuBar() {
+        return parseFloat(getComputedStyle(this.#verdict).scrollMarginTop);
+    }
+
+    /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] @param {RunExplainer} [explain] */
+    async #draw(run, { outcome, judge, headline, original }, edit, explain) {
         const canvas = make("div");
         fill(this.#run, canvas);
         try {
@@ -110,6 +129,7 @@ class VerdictReport {
             // The report may be cleared while the scripts load.
             if (!canvas.parentNode) return;
             this.#view = view;
+            fill(this.#cause, explain?.(view));
             const changes = hasChanges ? new SourceEdit(...edit) : undefined;
             const comparison = unedited && changes && new RunComparison(view, unedited, changes, { isStandstill: Boolean(run.isStandstill), goTo: this.#goTo });
             if (run.accident && run.accident !== "panic") this.#verdict.firstElementChild?.after(VerdictReport.#aboutAccident(run, view));
@@ -129,8 +149,7 @@ class VerdictReport {
         const changes = this.#verdict.querySelector(".report-changes");
         if (!(changes instanceof HTMLElement)) return;
         const { offsetHeight } = changes;
-        const menuBar = parseFloat(getComputedStyle(this.#verdict).scrollMarginTop);
-        const excess = Math.min(menuBar - this.#verdict.getBoundingClientRect().top, offsetHeight - VerdictReport.#LEAST_CHANGES, scrollY);
+        const excess = Math.min(this.#menuBar() - this.#verdict.getBoundingClientRect().top, offsetHeight - VerdictReport.#LEAST_CHANGES, scrollY);
         if (excess <= 0) return;
         changes.classList.add("report-scrolls");
         changes.style.maxHeight = `${offsetHeight - excess}px`;

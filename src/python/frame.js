@@ -18,31 +18,45 @@ function pythonFrame(parts) {
 
     /** @type {PythonLab | undefined} */
     let lab;
-    const show = async (/** @type {PythonReport} */ { address, node, records }) => {
-        try {
-            lab = await PythonLab.start(content, new PythonEngine(askLab), address);
-            lab.time.stand(lab.view.state.now ?? 0, records || undefined);
-            lab.fields.select(node);
-        } catch (error) {
-            fill(content, make("p", {}, `This run cannot be shown as a lab: ${error instanceof Error ? error.message : error}.`));
-        }
-        // Browsers do not observe the size of a frame that is out of sight.
-        resize();
-    };
-    onmessage = async ({ source, data: { id, method, given, theme, moment } }) => {
-        if (source !== parent) return;
-        if (theme !== undefined) return void (document.documentElement.className = theme);
-        if (moment) return lab?.standAt(moment);
-        if (method !== "grade") return post({ id, answer: await pool.main.ask(method, ...given) });
+    /** The address of the reported run in the lab. */
+    let address = "";
+    /** The place of the lab, until that is closed. @type {HTMLElement | undefined} */
+    let place;
+    const closeLab = () => {
         lab?.time.pause();
-        lab = undefined;
+        lab = place = undefined;
         fill(content);
         resize();
+    };
+    const takeOver = async (/** @type {PythonMoment} */ moment) => {
+        closeLab();
+        const own = (place = content.appendChild(make("div")));
+        try {
+            const started = await PythonLab.start(own, new PythonEngine(askLab), address);
+            if (own === place) (lab = started).standAt(moment);
+            return {};
+        } catch (error) {
+            return { error: `${error instanceof Error ? error.message : error}` };
+        } finally {
+            // Browsers do not observe the size of a frame that is out of sight.
+            resize();
+        }
+    };
+    onmessage = async ({ source, data: { id, method, given, theme, closesLab } }) => {
+        if (source !== parent) return;
+        if (theme !== undefined) return void (document.documentElement.className = theme);
+        if (closesLab) return closeLab();
+        if (method === "takeOver") return post({ id, answer: await takeOver(given[0]) });
+        if (method !== "grade") return post({ id, answer: await pool.main.ask(method, ...given) });
+        closeLab();
         const [project, code, failure] = given;
-        const { ok, report = ok, error, output } = await pool.grade(project, code, failure);
+        const { ok, report = ok, error, output = "" } = await pool.grade(project, code, failure);
         if (!report) return post({ error });
-        if (report.address) await show(report);
-        const timeline = report.run ? (await pool.main.ask("timeline")).ok : undefined;
-        post({ id, answer: { ...report, timeline, output: `${output ?? ""}\n${report.output}`.trim() } });
+        address = report.address;
+        const recording = report.run ? (await pool.main.ask("recording")).ok : undefined;
+        // This plays other runs, which may stop the worker. The report stands without it.
+        if (recording) recording.needed = (await pool.main.ask("needed")).ok;
+        // A recording has what the events print.
+        post({ id, answer: { ...report, recording, output: `${output}\n${recording ? "" : report.output}`.trim() } });
     };
 }

@@ -90,14 +90,9 @@ class PythonLab extends Lab {
         super.open(isShared);
     }
 
-    /** Shows the event that the reader has chosen in the report. @param {PythonMoment} moment */
-    standAt(moment) {
-        const { at, records, node } = moment;
-        this.time.pause();
-        this.chosenMoment = moment;
+    /** Shows the event at which the reader has taken over. @param {PythonMoment} moment */
+    standAt({ at, records, node }) {
         pythonTry(() => {
-            // The reader may choose another event before the worker has answered.
-            if (this.chosenMoment !== moment) return;
             if (at < this.view.begins || (at > this.time.end() && this.view.goes_on)) this.reach(at);
             this.time.stand(at, records);
             this.fields.select(node);

@@ -4,8 +4,8 @@
 (async () => {
     const box = document.querySelector(".python-project");
     if (!(box instanceof HTMLElement) || location.pathname.endsWith("/print.html")) return;
-    const own = ["python.css", "../edit/code.css", "../edit/libraries", "../edit/links", "../edit/code", "drafts", "editor", "files", "sandbox", "events", "result", "project"];
-    const report = ["../edit/report.css", "../edit/interruption", "../edit/report", "../edit/report-path", "../edit/report-events"];
+    const own = ["python.css", "../edit/code.css", "../edit/libraries", "../edit/links", "../edit/code", "drafts", "editor", "files", "sandbox", "lines", "run", "result", "project"];
+    const report = ["../edit/report.css", "../edit/interruption", "../edit/report", "../edit/report-cause", "../edit/run-states", "../edit/run-view"];
     try {
         await labLoad(["dom", ...report, ...own.map((name) => `../python/${name}`)]);
     } catch {

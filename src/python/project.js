@@ -16,6 +16,8 @@ class PythonProject {
         /** @type {VerdictStep[]} */
         this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about], dataset: { failure } }) =>
             ({ name: name.textContent, about: about.textContent, failure, is: "not graded" }));
+        /** The grader's remarks on the steps that have passed. @type {Set<string>} */
+        this.remarks = new Set();
         this.report.clear(this.steps);
         this.grader = button(this.isProblem ? "Run" : "Grade", () => void this.grade(), { class: "lab-button python-grade", title: "Ctrl+Enter" });
         this.stopper = button("Stop", () => this.sandbox.stop(), { disabled: true });
@@ -40,15 +42,18 @@ class PythonProject {
         this.status.classList.remove("python-stale");
         [this.grader.ariaDisabled, this.stopper.disabled, this.whole.hidden] = ["true", false, true];
         this.isRetry = false;
+        this.remarks.clear();
         this.steps.forEach((_, index) => this.mark(index, "not graded"));
         fill(this.status);
         this.progress(this.sandbox.frame ? "Grading …" : "Loading Python …");
         /** @type {PythonReport | undefined} */
         let report;
+        let drawn;
         try {
             report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code, !isWhole && this.result.failure));
             this.mark(this.running(), "failed");
-            this.result.show(report, code, this.steps);
+            if (report.passed) report.remarks.unshift(...this.remarks);
+            drawn = this.result.show(report, code, this.steps);
             if (report.passed && !this.isProblem) this.solve();
         } catch (error) {
             this.mark(this.running(), "not graded");
@@ -61,11 +66,14 @@ class PythonProject {
         const outcome = this.isRetry ? "The run that failed last time still fails" : count;
         this.whole.hidden = !this.isRetry;
         fill(this.status, report && outcome);
-        if (document.activeElement === this.grader) this.report.reveal();
+        if (document.activeElement !== this.grader) return;
+        this.report.reveal();
+        await drawn;
+        if (document.activeElement === this.grader && !report?.passed) this.report.revealRun();
     }
 
     /** @param {any[]} news */
-    tell([kind, first, second, , untried]) {
+    tell([kind, first, second, text, untried]) {
         // A worker's late news must not replace the report.
         if (!this.grader.ariaDisabled) return;
         if (kind === "loading") this.progress(`Loading Python: ${(first / 1e6).toFixed(1)} of ${(second / 1e6).toFixed(1)} MB`, first / second);
@@ -79,6 +87,8 @@ class PythonProject {
         // Each verdict repeats the earlier steps, and the last step can find a run that fails one of them.
         if (kind !== "step" || (second && this.steps[first]?.is !== "running")) return;
         this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed");
+        // Below its first line, a step's text has notes in lower case, and whole sentences that belong to the verdict.
+        for (const [, remark] of String(text).matchAll(/\n +([A-Z\d].*\.)$/gm)) this.remarks.add(remark);
         if (second) this.begin(Number(first) + 1);
         else this.progress("Shrinking the run that fails …", 1);
     }

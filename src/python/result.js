@@ -1,15 +1,12 @@
 // Puts the grader's result into the report, with the parts that only Python has: traced lines and hints.
-/* global button, EventPath, make, PythonEvents, VerdictReport */
+/* global button, make, PythonRun, ReportCause, VerdictReport */
 /* exported PythonResult */
 
 /**
- * @typedef {{ name: string, isDown: boolean, fields: [string, string][], timers: string[] }} PythonNode
- * @typedef {{ events: PythonEvent[], nodes: PythonNode[], constants: [string, string][], isStandstill: boolean }} PythonTimeline as `timeline` of `grader.py` returns it
- *
- * `Report` in `report.py`, to which frame.js adds the timeline.
- * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached", number[]> & Record<"node" | "step" | "records", number>
+ * `Report` in `report.py`, to which frame.js adds the recording.
+ * @typedef {Record<"passed" | "has_breakpoint", boolean> & Record<"lines" | "unreached", number[]> & Record<"step", number>
  *     & Record<"guarantee" | "run" | "verdict" | "summary" | "tried" | "says" | "table" | "ending" | "whole" | "cause" | "output" | "ask" | "address", string>
- *     & { remarks: string[], timeline?: PythonTimeline }} PythonReport
+ *     & { remarks: string[], recording?: PythonRecording }} PythonReport
  */
 
 class PythonResult {
@@ -31,19 +28,22 @@ class PythonResult {
         this.#isProblem = isProblem;
         this.#editor = editor;
         this.#sandbox = sandbox;
-        this.report = new VerdictReport({ goTo: this.#goTo, picture: sandbox.element });
+        this.report = new VerdictReport({ goTo: this.#goTo, lab: sandbox.element });
     }
 
-    /** @param {PythonReport} result @param {string} code the text that was graded @param {VerdictStep[]} steps */
+    /** Settles once the run is drawn. @param {PythonReport} result @param {string} code the text that was graded @param {VerdictStep[]} steps */
     show(result, code, steps) {
-        const { passed, lines, step, guarantee, run, timeline } = result;
+        const { passed, lines, step, guarantee, run, recording } = result;
         this.#source = code.split("\n");
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
         if (code === this.#editor.text()) this.#editor.mark(lines.slice(0, 1));
-        if (timeline) EventPath.condense(timeline.events, timeline.isStandstill);
-        const events = timeline?.events.length ? new PythonEvents(timeline.events, { sandbox: this.#sandbox, goTo: this.#goTo, quote: this.#quote }) : undefined;
-        this.report.show({ ...this.#verdict(result), steps }, { notes: this.#notes(result), details: this.#details(result, events) });
-        events?.start();
+        const about = passed ? "a run without faults" : "the smallest failing run that was found";
+        const own = recording && new PythonRun(recording, about, { sandbox: this.#sandbox, goTo: this.#goTo, quote: this.#quote });
+        const explain = (/** @type {RunView} */ view) => {
+            own?.fit(view);
+            return passed ? undefined : ReportCause.of(view, Boolean(recording?.isStandstill), this.#goTo);
+        };
+        return this.report.show({ ...this.#verdict(result), steps, run: own?.run }, { notes: this.#notes(result), details: this.#details(result), explain });
     }
 
     /** @param {PythonReport} result @returns {Verdict} */
@@ -71,35 +71,20 @@ class PythonResult {
         const { prose } = VerdictReport;
         return [
             ...this.report.places(this.#quoted(unreached)),
-            has_breakpoint && prose("The page passes over `breakpoint()`. Step through the lines below, or press Download and use a terminal."),
+            has_breakpoint && prose("The page passes over `breakpoint()`. Step through the events below, or press Download and use a terminal."),
             ask && prose(`Ask yourself: ${ask}`),
             passed && this.#isProblem && prose("Now explain why your design is correct, as the question asks. No number of runs replaces that argument."),
-            passed && prose("Below is one run without faults. Select a node or a packet to add your own."),
+            passed && prose("Below is one run without faults. Press Take over to add your own."),
         ];
     }
 
-    /** @param {PythonReport} result @param {PythonEvents} [events] */
-    #details({ passed, timeline, table, cause, whole, tried, address }, events) {
+    /** @param {PythonReport} result */
+    #details({ passed, recording, table, cause, whole, tried, address }) {
         const { fold, listing, prose } = VerdictReport;
         return [
-            !passed && timeline && fold("The state in the end", PythonResult.#nodes(timeline), true),
-            events && fold("The events, and the lines that they run", events.element, !passed),
-            table && fold("The run as text", listing(passed ? table : `${cause}\n\n${whole}`), !events),
+            table && fold("The run as text", listing(passed ? table : `${cause}\n\n${whole}`), !recording),
             passed ? fold("What was tried", prose(tried)) : address && !this.#isProblem && this.#hinter(0),
         ];
-    }
-
-    /** @param {PythonTimeline} timeline */
-    static #nodes({ nodes, constants, isStandstill }) {
-        const rows = nodes.map(({ name, isDown, fields, timers }) => {
-            const state = make("div", { class: "report-row" }, fields.map(([field, value]) => `${field}: ${value}`).join("; "));
-            const awaited = timers.length > 0 ? `Your code waits for a packet or a timer: ${timers.join(", ")}.` : "Your code waits for a packet, and has set no timer.";
-            const about = isDown ? make("div", {}, "is down.") : make("div", {}, state, isStandstill && make("small", {}, awaited));
-            return make("li", {}, make("b", {}, name), " ", about);
-        });
-        const values = constants.map(([field, value]) => make("div", { class: "report-row" }, `${field}: ${value}`));
-        const folded = values.length > 0 && VerdictReport.fold(`Fields that never change: ${constants.map(([field]) => field).join(", ")}`, make("div", {}, ...values));
-        return make("div", {}, make("ul", { class: "report-pairs python-nodes" }, ...rows), folded);
     }
 
     /** Creates the button for a hint. @param {number} index @returns {HTMLButtonElement} */

@@ -9,14 +9,12 @@ from collections.abc import Callable
 from dataclasses import asdict
 from typing import Any
 
-from . import mistakes, reach, reading, tracing, turn, values
-from .call import NAMES
+from . import judged_run, mistakes, reach, reading, tracing, turn, values
 from .handlers import Entry
 from .mistakes import Fatal, Refused
 from .node import Node
 from .report import of_mistake, of_run
 from .session import Session
-from .timeline import MILLISECOND, Record, Timeline, nanoseconds
 
 
 class _Output(io.TextIOBase):
@@ -36,9 +34,8 @@ class Grader:
     def __init__(self) -> None:
         #: The calls in the run that was reported last.
         self.journal: list[Entry] = []
-        #: That run as `grading.rs` describes it, and the time of its last event.
+        #: That run as `grading.rs` describes it.
         self.run: Any = None
-        self.end = 0
         self.has_breakpoint = False
         sys.stdin, sys.stdout, sys.stderr = io.StringIO(), _Output(), _Output()
         sys.breakpointhook = self._pass_over
@@ -110,7 +107,6 @@ class Grader:
         handlers = self.session.handlers
         self.journal, report = handlers.journal, of_run(result, handlers.journal, handlers.raised)
         self.run = result["run"]
-        self.end = nanoseconds(handlers.moment[0]) if handlers.moment else 0
         report.has_breakpoint = self.has_breakpoint
         if handlers.raised and handlers.is_wrong_call:
             report.ask = ""
@@ -122,26 +118,28 @@ class Grader:
         """Returns the text and the picture of a hint, or None if the run no longer fails."""
         return self.session.hint(failure)
 
-    def timeline(self) -> dict[str, Any]:
-        """Returns the events of the run that was reported last, and its nodes in the end."""
-        shown = self.run["shown"]
-        is_standstill = shown["wrong_at"] is None
-        # The time of the last event is rounded.
-        end = self.end + MILLISECOND if is_standstill else shown["wrong_at"]
-        # The module gives out a trace only through its lab.
-        state = {"lab": "python", "run": json.loads(self.run["json"]), "now": end}
-        reply = self.lab(json.dumps({"Records": {"state": state, "subject": state["run"]["subject"]}}))
-        if "error" in reply:
-            raise Refused(reply["error"])
-        names = self.journal[0].call.names if self.journal else NAMES
-        records = [Record.of(record, names) for record, _ in reply["ok"] if record["at"] <= end]
-        timeline = Timeline(self.session.handlers.node, self.journal, records, set(shown["cause"]["summarised"]))
-        return {
-            "events": timeline.events,
-            "nodes": timeline.nodes(),
-            "constants": timeline.constants(),
-            "isStandstill": is_standstill,
+    def recording(self) -> dict[str, Any]:
+        """Returns the run that was reported last, for the page to draw."""
+        recording: dict[str, Any] = self.session.ask({"Record": self._breach()})
+        cause, records = self.run["shown"]["cause"], recording["trace"]["records"]
+        focus = [record for record, _ in cause["marked"] if record < len(records)]
+        is_named = self.journal and self.journal[0].call.setting
+        return recording | {
+            # The page knows the names in the projects.
+            "names": self.journal[0].call.names if is_named else [],
+            "main": [record for record in cause["summarised"] if record < len(records)],
+            # A run that goes differently the second time cites no record.
+            "marked": recording["marked"] or ([] if recording["isStandstill"] else focus),
+            "focus": focus,
+            "calls": judged_run.calls(self.journal, records, self.session.handlers),
         }
+
+    def needed(self) -> Any:
+        """Returns the records of the faults without any of which that run keeps its guarantee."""
+        return [] if self.run["guarantee"] in ("", "node::deterministic") else self.session.ask({"Faults": self._breach()})
+
+    def _breach(self) -> dict[str, str]:
+        return {"guarantee": self.run["guarantee"], "run": self.run["json"]}
 
     def lines(self, index: int) -> dict[str, Any]:
         """Lists the lines of one of the report's `events`."""

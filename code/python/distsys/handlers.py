@@ -30,8 +30,8 @@ class Entry:
     #: Whether the report lists it among the causes of the failure, and whether it marks it.
     is_listed: bool = True
     is_marked: bool = False
-    #: A number that the calls of one event share.
-    event: int = 0
+    #: The number of records in the trace before its event.
+    records: int = 0
     #: The effects, and the snapshot of the node afterwards. It is empty if the handler does not return.
     effects: list[Effect] = field(default_factory=list)
     after: bytes = b""
@@ -59,7 +59,7 @@ class Handlers:
         self.raised: tuple[str, list[int]] | None = None
         self.is_wrong_call = False
         self.last_sending_line: int | None = None
-        #: The time of the current event, whether it is listed and marked, and its number, while calls are written to the journal.
+        #: The time of the current event, whether it is listed and marked, and the records before it, during a reported run.
         self.moment: tuple[str, bool, bool, int] | None = None
         self.journal: list[Entry] = []
 

@@ -40,9 +40,6 @@ class Report:
     run: str = ""
     svg: str = ""
     address: str = ""
-    #: The number of the node whose state the lab shows first, and the number of records that it has played then.
-    node: int = 0
-    records: int = 0
     #: The node and time of each call of a handler in the run, and the indexes of those that `cause` lists, and that it marks.
     events: list[str] = field(default_factory=list)
     listed: list[int] = field(default_factory=list)
@@ -85,8 +82,6 @@ def of_run(result: Any, journal: list[Entry], raised: tuple[str, list[int]] | No
         run=run["json"],
         svg=shown["svg"],
         address=run["address"],
-        node=journal[0].call.names.index(journal[marked[-1]].call.me) if journal else 0,
-        records=run["records"],
         events=[str(entry) for entry in journal],
         listed=listed,
         marked=marked,

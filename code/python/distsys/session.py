@@ -78,8 +78,8 @@ class Session:
                 self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
             case ["large", run]:
                 self.large = run
-            case ["moment", time, is_listed, is_marked]:
-                self.handlers.moment = time, is_listed, is_marked, len(self.handlers.journal)
+            case ["moment", time, is_listed, is_marked, records]:
+                self.handlers.moment = time, is_listed, is_marked, records
                 logging.disable(self.unlogged)
             case _:
                 self.tell(head)

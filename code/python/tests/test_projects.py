@@ -84,7 +84,8 @@ grade({node})
 
 def wasteful(code, *effects):
     code, _, node = code.strip().removesuffix(")").rpartition("grade(")
-    code = edited(code, "def on_recovery(self, stored):\n", "def on_recovery(self, stored):\n        stored.pop('everything', None)\n")
+    head = "def on_recovery(self, stored):\n"
+    code = edited(code, head, f"{head}        stored.pop('everything', None)\n")
     return code + WASTEFUL.format(node=node, effects=effects)
 
 

@@ -18,6 +18,9 @@ const PROGRESS = '{"what":"progress in Distributed Systems, runnable","version":
 
 const press = (inside, name) => inside.getByRole("button", { name, exact: true }).click();
 const drafts = (page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("python-")).map((key) => JSON.parse(localStorage[key]).text).sort());
+const problem = (name) => readFileSync(new URL(`../../python/problems/${name}/solution.py`, import.meta.url), "utf8");
+const deciding = (page) => page.locator(".report-deciding").allInnerTexts();
+const lineOf = (code, text) => code.split(text)[0].split("\n").length;
 const steps = (page) => page.locator(".report-steps i").evaluateAll((all) => all.map((it) => it.ariaLabel[0]).join(""));
 
 async function type(page, code) {
@@ -32,7 +35,19 @@ async function type(page, code) {
 export async function grade(page, code, button = "Grade") {
     if (code) await type(page, code);
     await press(page, button);
-    return page.locator(".report-verdict:not(:empty)").innerText({ timeout: 400_000 });
+    const verdict = page.locator(".report-verdict:not(:empty)");
+    await verdict.waitFor({ timeout: 400_000 });
+    // The cause joins the verdict when the run is drawn.
+    await page.locator(".report-run > div:empty").waitFor({ state: "detached" });
+    return verdict.innerText();
+}
+
+/** Expects the headline, the deciding events and the marked event of the diagram to be in the window. */
+async function checkFirstScreen(page) {
+    for (const selector of [".report-headline", ".report-deciding", ".run-view .lab-diagram text.lab-proof"]) {
+        const { top, bottom } = await page.locator(selector).last().evaluate((part) => part.getBoundingClientRect().toJSON());
+        assert.ok(top >= 0 && bottom <= page.viewportSize().height && bottom > top, `${selector} is at ${top} to ${bottom}`);
+    }
 }
 
 /** Grades the FIFO link with each of these lines in it, and expects its answer. */
@@ -74,17 +89,24 @@ export async function testPython(tools) {
         assert.match(await page.locator(".report-marked").last().innerText(), /line \d+: deliver/);
         assert.equal(await steps(page), "fnnnn");
         await grade(page, FIFO.replace("while (", "print('<b>', number)\n        if ("));
-        await page.getByText("B: <b> 2").waitFor();
-        assert.match(await page.locator(".python-nodes").innerText(), /buffer: {\('A', 2\): 'bravo'}\s+Your code waits for a packet/);
+        await page.locator(".run-view-output .report-event", { hasText: /B receives[^]*prints <b> 2/ }).waitFor();
+        assert.match(await page.locator(".run-view-caption").innerText(), /the run ends with no packet in flight and no timer running/);
+        assert.match(await page.locator(".run-view-states").innerText(), /buffer: {\('A', 2\): 'bravo'}/);
         const lines = page.locator(".python-lines");
+        await page.locator(".report-deciding").getByRole("button").first().click();
         await lines.getByText(/^deliver\('A', 'alfa'\)/).waitFor();
-        await press(page, "Previous event");
+        await press(page, "Back");
         await lines.getByText(/= msg\s*self.buffer: {} → {\('A', 2\): 'bravo'}/).waitFor();
         assert.doesNotMatch(await lines.innerText(), /deliver/);
-        await press(page, "1 ms");
+        const events = page.locator(".run-view > .report-events");
+        await press(events, "1 ms");
         await lines.getByText(`line ${LINE}: ${COUNT}`).waitFor();
+        await press(page, "Take over");
         await lab.getByText("last_sent: {'A': 0, 'B': 1}").waitFor();
-        await press(page, "7 ms");
+        await press(page, "Back to the judged run");
+        await lab.locator(".lab").waitFor({ state: "detached" });
+        await press(events, "7 ms");
+        await press(page, "Take over");
         await lab.getByText("State of B").waitFor();
         await lab.getByRole("slider").press("End");
         await lab.getByText("buffer: {('A', 2): 'bravo'}").waitFor();
@@ -107,40 +129,96 @@ export async function testPython(tools) {
         assert.ok(await page.getByLabel("I have solved exercise 4.").isChecked());
     });
 
+    await test("a wrong order shows both deliveries with their lines, and no other guarantee", async (page) => {
+        await page.setViewportSize({ width: 1280, height: 800 });
+        const code = solution("lamport-total-order").replace("self.buffer.sort()", "self.buffer.sort(key=lambda entry: entry[0])");
+        assert.match(await grade(page, code), /The broken guarantee: all nodes deliver the messages in the same order/);
+        const line = lineOf(code, "self.deliver(");
+        const orders = (await deciding(page)).map((text) => [...text.matchAll(new RegExp(`line ${line}: deliver\\('(.)'`, "g"))].map(([, from]) => from).join(""));
+        assert.deepEqual(orders.sort(), ["AB", "BA"]);
+        assert.equal(await page.locator(".run-view .report-marked").count(), 2);
+        assert.doesNotMatch(await page.locator(".python-project .report").innerText(), /Every message that is broadcast is delivered|The violation needs/);
+        await checkFirstScreen(page);
+        await press(page.locator(".report-deciding").first(), `line ${lineOf(code, '("ack"')}`);
+        assert.match(await page.locator(".cm-line").evaluateAll((all) => all.find((it) => it.contains(getSelection().anchorNode))?.textContent), /^\s*self.broadcast\(\("ack"/);
+    }, "lamport-total-order");
+
+    await test(sweep("a decision that is not stored needs the coordinator's crash"), async (page) => {
+        await page.setViewportSize({ width: 1280, height: 800 });
+        const code = solution("two-phase-commit").replace('        self.save("decisions")\n', "");
+        assert.match(await grade(page, code), /The violation needs this: at [\d.]+ ms B \(coordinator\) crashes/);
+        const [first, second] = await deciding(page);
+        const line = lineOf(code, "self.decided(");
+        assert.ok(first.includes(`line ${line}: decided(1, 'commit')`), first);
+        assert.ok(second.includes("recovers") && second.includes(`line ${line}: decided(1, 'abort')`), second);
+        await checkFirstScreen(page);
+    }, "two-phase-commit");
+
+    await test(sweep("if a guarantee relates two answers, both are marked"), async (page) => {
+        // The replies to the question count as replies to the write.
+        const keeping = 'self.pending[id] = (("Store", id, batch), self.pending[id][1]); self.on_timeout(id)';
+        const code = problem("recalls").replace(/(?<=\("Ask", _, batch\), _\):\s+)self.begin.*/, keeping);
+        assert.match(await grade(page, code, "Run"), /answers Clear to check \d+ of batch ., although check \d+ had answered Recalled/);
+        for (const events of [await deciding(page), await page.locator(".run-view .report-marked").allInnerTexts()]) {
+            assert.deepEqual(events.map((text) => /line \d+: answer\('(\w+)'/.exec(text)?.[1]), ["Recalled", "Clear"]);
+        }
+    }, "practice/1-quorums");
+
+    await test("values are shown as Python writes them, and never as markup", async (page) => {
+        const value = `(1000000, set(), '<img src=x class=forged>')`;
+        await grade(page, FIFO.replace("while (", `self.note = ${value}; self.store('note', self.note)\n        if (`));
+        assert.ok((await page.locator(".run-view-states").innerText()).includes(`note: ${value}`));
+        assert.ok((await deciding(page))[0].includes(`store('note', ${value})`));
+        assert.equal(await page.locator(".forged, .report img").count(), 0);
+    });
+
+    await test(sweep("a large run that exceeds a limit is played with fewer requests"), async (page) => {
+        // This is beyond the limit on effects once a node has sent 500 messages.
+        const costly = `${COUNT}\n        for _ in range(self.last_sent[to] // 500 * 30_000): self.store('sent', 1)`;
+        assert.match(await grade(page, FIFO.replace(COUNT, costly)), /kept every guarantee[^]*played with fewer requests/);
+        assert.equal(await steps(page), "ppppp");
+        await page.locator(".python-lines .report-row").first().waitFor();
+    });
+
     await test("the flawed design of a practice problem is opened, broken and repaired, and the draft is kept", async (page) => {
         await type(page, "# my own design");
         await press(page, "Open the design of (b)");
         assert.match(await grade(page, "", "Run"), /(commits|aborts) the swap/);
         assert.equal(await page.getByRole("button", { name: /^Hint/ }).count(), 0);
-        const repaired = readFileSync(new URL("../../python/problems/flat-swap/solution.py", import.meta.url), "utf8");
-        assert.match(await grade(page, repaired, "Run"), /kept every guarantee[^]*explain why your design is correct/);
+        assert.match(await grade(page, problem("flat-swap"), "Run"), /kept every guarantee[^]*explain why your design is correct/);
         assert.ok((await drafts(page)).includes("# my own design"));
     }, "practice/4-atomic-commit");
 
     await test(sweep("on a phone, the labels of a violation are in view"), async (page, lab) => {
         await page.setViewportSize({ width: 390, height: 844 });
-        const answer = readFileSync(new URL("../../python/problems/prices/solution.py", import.meta.url), "utf8");
-        assert.match(await grade(page, answer.replace(" * (1 + self.rho) / (1 - self.rho)", ""), "Run"), /but the price is already/);
-        await lab.locator(".lab-culprit").waitFor();
-        const areInView = await lab.locator("text.lab-proof, .lab-culprit").evaluateAll((labels) => labels.map((label) => {
+        assert.match(await grade(page, problem("prices").replace(" * (1 + self.rho) / (1 - self.rho)", ""), "Run"), /but the price is already/);
+        const areInView = (inside) => inside.locator("text.lab-proof, .lab-culprit").evaluateAll((labels) => labels.map((label) => {
             const [{ left, right }, frame] = [label, label.closest(".run-box")].map((part) => part.getBoundingClientRect());
             return left >= frame.left && right <= frame.right;
         }));
-        assert.deepEqual([...new Set(areInView)], [true]);
+        assert.deepEqual([...new Set(await areInView(page.locator(".run-view")))], [true]);
+        await press(page, "Take over");
+        await lab.locator(".lab-culprit").waitFor();
+        assert.deepEqual([...new Set(await areInView(lab))], [true]);
     }, "practice/6-leases");
 
     await test(sweep("a design over a broadcast shows its new state, and not only the old one"), async (page, lab) => {
         await press(page, "Open the design of (b)");
         assert.match(await grade(page, "", "Run"), /both accepted and refused/);
         // The run opens at the refusal, which changes nothing.
+        await press(page, "Take over");
         await lab.locator(".lab-line-same", { hasText: "price: 10" }).waitFor();
-        await page.locator(".report-event", { hasText: "'Accepted'" }).getByRole("button").first().click();
+        await page.locator(".report-deciding", { hasText: "'Accepted'" }).getByRole("button").first().click();
+        assert.equal(await page.locator(".run-view-states .report-row", { hasText: "price: " }).locator("mark").innerText(), "10");
+        await press(page, "Take over");
         await lab.locator(".lab-line-new", { hasText: "price: 10" }).waitFor();
     }, "practice/2-state-machines");
 
     await test("a Raft's run has its logs, and plays from its start", async (page, lab) => {
         assert.match(await grade(page, solution("raft").replace(" and is_free", "")), /term/);
         assert.equal(await steps(page), "pfnnnnnnn");
+        await page.locator(".run-view-states mark", { hasText: "'leader'" }).waitFor();
+        await press(page, "Take over");
         await lab.locator(".lab-board svg").first().waitFor();
         await lab.locator(".lab-line-new", { hasText: "role: 'leader'" }).waitFor();
         await lab.getByRole("slider").press("Home");
@@ -156,7 +234,7 @@ export async function testPython(tools) {
         await test(sweep(`any number of cores finds the same run, which is tried first the next time (${project})`, project === "fifo-link"), async (page) => {
             const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution(project).replace(...mistake)}`;
             const verdicts = [];
-            const events = () => page.locator(".report-events").innerText();
+            const events = () => page.locator(".run-view > .report-events").innerText();
             for (const value of [1, 3]) {
                 await page.addInitScript((value) => Object.defineProperty(navigator, "hardwareConcurrency", { value, configurable: true }), value);
                 await page.reload();
@@ -167,7 +245,7 @@ export async function testPython(tools) {
             assert.equal(await grade(page) + await events(), verdicts[0]);
             assert.equal(await steps(page), signs.replaceAll("p", "n"));
             if (fault) await page.locator(".report-fault", { hasText: fault }).waitFor();
-            await page.getByText(/ms, [A-E]: INFO:root:mistaken/).first().waitFor();
+            await page.locator(".run-view-output").getByText("INFO:root:mistaken").first().waitFor();
             await press(page, "Grade all steps");
             await page.getByText(`${signs.indexOf("f")} of 5 steps passed`).waitFor({ timeout: 400_000 });
         }, project);
@@ -288,9 +366,12 @@ print(js.origin)`);
         assert.equal(requests, 0);
         assert.deepEqual(await page.frames().at(-1).evaluate(() => [origin, typeof notebook]), ["null", "undefined"]);
         await grade(page, FIFO.replace(COUNT, "[][0]  # 'oops'"));
+        assert.match((await deciding(page)).at(-1), /raises an exception/);
         for (const theme of ["light", "rust", "coal", "navy", "ayu"]) {
             await page.evaluate((theme) => document.getElementById(`mdbook-theme-${theme}`).click(), theme);
+            await press(page, "Take over");
             await page.frameLocator(".python-lab iframe").locator(`html.${theme} .lab-live`).waitFor();
+            await press(page, "Back to the judged run");
             assert.deepEqual(await tools.barriers(page, { include: [".python-project"], exclude: ["iframe"] }), [], theme);
         }
     });
