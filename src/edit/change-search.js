@@ -41,8 +41,9 @@ class ChangeSearch {
         const tried = this.changes.filter(([hunk]) => trial.hunks.includes(hunk));
         if (trial.result === "fails") this.changes = tried;
         if (trial.result === "invalid" && tried.length === 1) this.changes = SourceChanges.joined(this.changes, [...trial.hunks, ...missed]);
-        // One of two changes that does not compile alone can only need the other.
-        const isTied = this.changes.length === 2 && this.changes.some((change) => this.#resultOf(change) === "invalid");
+        // If one of two changes does not compile alone, it can only need the other, which may still fail by itself.
+        const results = this.changes.map((change) => this.#resultOf(change));
+        const isTied = results.length === 2 && results.includes("invalid") && !results.includes(undefined);
         if (isTied) this.changes = [this.changes.flat()];
     }
 

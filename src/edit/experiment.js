@@ -106,7 +106,7 @@ class ChangeExperiment {
         const scope = this.#least === this.#whole ? "" : this.#showsWhole ? " This report is about your whole edit." : " This report leaves out the rest of your edit.";
         if (isCombination) return [lead("Only a combination fails: "), ...places, ". Each of these changes passes by itself.", scope];
         if (changes.length > 1) return [lead("No single change has failed so far. "), "These fail together: ", ...places, ".", scope];
-        if (this.#least === this.#whole) return [lead("Your passages compile only together, "), "so they count as one change."];
+        if (this.#least === this.#whole) return [lead("Your passages count as one change, "), "because they do not compile apart."];
         return [lead("The guilty change is at "), ...places, changes[0].length > 1 ? ". These passages belong together, and fail without the others." : ". It fails by itself.", scope];
     }
 

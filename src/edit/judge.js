@@ -112,7 +112,9 @@ class ProgramJudge {
         if (this.#quick.unbalanced) return { outcome: "invalid", headline: "A bracket has no partner." };
         const verdict = await (this.#runner.token ? this.#judgeLocally(watch) : this.#judgeInPage(watch));
         if (!verdict) return { outcome: "unjudged", headline: "The thorough judge cannot run this part of your edit." };
-        return verdict.outcome === "accident" ? this.#ofAccident(verdict) : verdict;
+        // The reader has not typed this code, so it is no news that the notebook suggests it.
+        const told = { ...verdict, remarks: verdict.remarks?.filter((it) => !it.startsWith(ProgramJudge.#RECORDED)) };
+        return told.outcome === "accident" ? this.#ofAccident(told) : told;
     }
 
     #edited() {

@@ -29,7 +29,7 @@ class RunComparison {
         const opening = isLater && origin?.fields.length ? `Your change alters the state of ${name} at ` : "Your change takes effect at ";
         const parts = [
             origin && this.#difference(opening, origin),
-            isLater && this.#difference(`That first shows outside ${name} at `, outside),
+            isLater && this.#difference(`The change first shows outside ${name} at `, outside),
         ];
         const changes = ChangeList.of(edit, [], goTo);
         // On a phone, the changed lines would push the picture out of the window.
@@ -151,8 +151,10 @@ class RunComparison {
     /** Says for both sides what a field is after the event. Of a struct, it names only the parts that differ. @param {FieldDifference} field @returns {(string | Node)[][]} */
     static #field(field) {
         const { name, yours, theirs } = field;
-        const parts = RunValues.differingFields(...[yours, theirs].map(({ open, items, close }) => open + items.join(", ") + close)).slice(0, RunComparison.#MOST.fields);
-        if (parts.length === 0) return [0, 1].map((side) => RunComparison.#wholeField(field, side));
+        const parts = RunValues.differingFields(...[yours, theirs].map(({ open, items, close }) => open + items.join(", ") + close));
+        // The elements of a collection have fields with the same names.
+        const isClear = parts.length > 0 && parts.length <= RunComparison.#MOST.fields && new Set(parts.map((part) => part.name)).size === parts.length;
+        if (!isClear) return [0, 1].map((side) => RunComparison.#wholeField(field, side));
         const told = (/** @type {number} */ side) => parts.flatMap((part, index) => [index > 0 ? " and " : ", ", make("code", {}, part.name), " is ", make("mark", {}, RunComparison.#cut(part.values[side]))]);
         return [0, 1].map((side) => ["In ", name ? make("code", {}, name) : "the state", ...told(side)]);
     }

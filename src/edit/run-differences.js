@@ -17,11 +17,15 @@ class RunDifferences {
         const differing = pairs.all.filter(({ event, acts, fields }) => isRelevant(event) && acts.length + fields.length > 0);
         // Once a timer has expired in only one run, the two versions no longer get the same inputs.
         const unpaired = runs.flat().filter((event) => isRelevant(event) && !pairs.of(event) && event.acts?.some(RunDifferences.#isOutward));
-        const parting = Math.min(...unpaired.map(({ at }) => at));
-        const comparable = differing.filter(({ event, original }) => event.at <= parting && event.content === original.content);
+        const [parting] = unpaired.toSorted((a, b) => a.at - b.at);
+        const comparable = differing.filter(({ event, original }) => event.at <= (parting?.at ?? Infinity) && event.content === original.content);
         const outside = comparable.find(({ acts }) => acts.some((it) => RunDifferences.#isOutward(it.yours ?? it.theirs)));
-        const fresh = comparable.filter(({ stale }) => stale.length === 0);
-        this.origin = outside ? fresh.findLast(({ event }) => event.node === outside.event.node && event.end <= outside.event.end) : fresh[0];
+        // A node that recovers begins with what it has stored.
+        const writes = differing.filter(({ acts }) => acts.some((it) => (it.yours ?? it.theirs)?.kind === "Store")).map(({ event }) => event);
+        const readsOtherWrites = (/** @type {RunEvent} */ { kind, node, end }) => kind === "Recover" && writes.some((it) => it.node === node && it.end < end);
+        const fresh = comparable.filter(({ event, stale }) => stale.length === 0 && !readsOtherWrites(event));
+        this.origin = outside ? fresh.findLast(({ event }) => event.node === outside.event.node && event.end <= outside.event.end)
+            : fresh.findLast(({ event, acts }) => event.node === parting?.node && acts.some((it) => (it.yours ?? it.theirs)?.content === parting.content)) ?? fresh[0];
         this.outside = this.origin && outside;
     }
 

@@ -19,7 +19,7 @@ class RunStates {
         this.#histories = names.map(() => []);
         const types = RunStates.#typeNames(fields);
         for (const [index, [record, node]] of states.entries()) {
-            const shown = fields[index].filter(({ name }) => !types.has(name)).map((field) => ({ ...field, items: field.items.map(RunValues.plain) }));
+            const shown = fields[index].filter(({ name }) => !types.has(name)).map(RunValues.ofField);
             this.#histories[node]?.push({ record, fields: shown });
         }
         const all = this.#histories.flat().map((state) => state.fields);

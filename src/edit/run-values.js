@@ -7,6 +7,13 @@ class RunValues {
     /** A string, a character, a bracket or a comma. */
     static #PUNCTUATION = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|[()[\]{}⟨⟩,]/g;
 
+    /** Rewrites the items of a field. Times count from the start of the run, so an unsigned one may look negative. @param {StateField} field */
+    static ofField(field) {
+        const isUnsigned = !/[-−"]/.test(field.printed);
+        const signed = (/** @type {string} */ item) => (isUnsigned ? item.replace(/−([\d.]+ ms)/g, "$1 before the start") : item);
+        return { ...field, items: field.items.map(RunValues.plain).map(signed) };
+    }
+
     /** Writes `Some(x)` as `x`. @param {string} text */
     static plain(text) {
         /** For each open parenthesis, whether it is left out. @type {boolean[]} */

@@ -91,7 +91,8 @@ class RunControls {
 
     /** Turns a pass in runs that all equal the original's into no verdict on the edit. @param {Verdict} pass @returns {Verdict} */
     static #untested(pass) {
-        return { ...pass, outcome: "unjudged", headline: RunControls.#UNTESTED, steps: undefined, guarantees: undefined };
+        const remarks = [...(pass.remarks ?? []), "No guarantee was broken."];
+        return { ...pass, outcome: "unjudged", headline: RunControls.#UNTESTED, remarks, steps: undefined, guarantees: undefined };
     }
 
     async #findGuiltyChange() {

@@ -16,7 +16,7 @@
 
 class SourceEdit {
     /** An edit of more than this share of the lines, and of more than this many, is a design of its own. */
-    static #REWRITTEN = { share: 0.5, lines: 30 };
+    static #REWRITTEN = { share: 0.5, lines: 12 };
 
     /** @type {SourceHunk[]} */
     hunks;
@@ -38,7 +38,8 @@ class SourceEdit {
         this.changes = changes?.map((change) => change.map((index) => hunks[index])) ?? SourceChanges.of(hunks, { removed: only(old, now), added: only(now, old) });
         this.hunks = hunks.filter((hunk) => this.changes.some((change) => change.includes(hunk)));
         const edited = before.filter(({ text }, index) => text !== after[index].text);
-        const [all, removed] = [edited.flatMap(({ text }) => text.split("\n")), this.hunks.flatMap((it) => it.removed)].map((lines) => lines.filter(SourceEdit.#code).length);
+        const count = (/** @type {string[]} */ texts) => texts.join("\n").split("\n").filter((line) => /\w/.test(line)).length;
+        const [all, removed] = [edited.map(({ text }) => masked(text)), this.hunks.map(({ code }) => code.removed)].map(count);
         this.isRewritten = removed > SourceEdit.#REWRITTEN.lines && removed > SourceEdit.#REWRITTEN.share * all;
     }
 

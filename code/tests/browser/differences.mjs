@@ -213,7 +213,7 @@ async function drift(tools) {
 async function paxos(tools) {
     const counts = [["heard: BTreeSet<NodeId>", "heard: Vec<NodeId>"], ["heard.insert(", "heard.push("], ["heard.insert(", "heard.push("]];
     const said = await afterExperiment(tools, "ch06_paxos", counts.map((edit) => ["ch06_paxos.rs", ...edit]));
-    assert.match(said, /compile only together[^]*: [PQ] receives[^]*heard.push/);
+    assert.match(said, /count as one change[^]*: [PQ] receives[^]*heard.push/);
     assert.deepEqual(await tools.page.locator(".run-view:visible .lab-names .run-name").allTextContents(), ["P", "A", "B", "C", "Q"]);
     assert.deepEqual(tools.requests, ["/compile", "/compile"]);
 }

@@ -11,6 +11,25 @@ const inFifo = (...edits) => edits.map((edit) => ["fifo.rs", ...edit]);
 const README = ["while let", "if let"];
 /** It adds a line, so the lines of a trial without it are not the editor's. */
 const HARMLESS = ["self.last_sent[to] += 1;", "let sent = &mut self.last_sent[to];\n        *sent += 1;"];
+/** A link that drops a message if a later one has overtaken it. */
+const REWRITE = `use crate::{layer::*, service::*};
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Fifo<M>(u64, PerNode<u64>, Option<M>);
+impl<M> Fifo<M> {
+    pub fn new(nodes: u32) -> Self { Fifo(0, PerNode::new(nodes, 0), None) }
+}
+impl<M: Value> Layer for Fifo<M> {
+    type Implements = FifoLink<M>;
+    type Uses = ReliableLink<(M, u64)>;
+    type Timer = NoTimer;
+    type Stable = ();
+    const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
+    fn on_request(&mut self, it: SendTo<M>, ctx: &mut Context<Self>) { self.0 += 1; ctx.send(it.to, (it.msg, self.0)); }
+    fn on_receive(&mut self, it: Deliver<(M, u64)>, ctx: &mut Context<Self>) {
+        if it.msg.1 > self.1[it.from] { self.1[it.from] = it.msg.1; ctx.deliver(it.from, it.msg.0); }
+    }
+    fn on_recovery(new: Self, (): (), _: &mut Context<Self>) -> Self { new }
+}`;
 const source = (name) => readFileSync(new URL(`../../../src/edit/${name}.js`, import.meta.url), "utf8");
 
 /** Presses a button, and waits for the report and its picture. */
@@ -54,7 +73,7 @@ async function guiltyChange(tools) {
     await awaited(box, OFFER);
     const said = await verdict.innerText();
     assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself[^]*alone passes[^]*original\\s+B delivers bravo`));
-    assert.doesNotMatch(said, /\*sent/);
+    assert.doesNotMatch(said, /\*sent|was recorded/);
     await inView(box.locator(".report-experiment b"));
     await box.locator(".run-view:visible").getByText("As the code has it").click();
     await box.locator(".run-view-caption:visible").getByRole("button", { name: `fifo.rs:${lineOf("ctx.deliver")}` }).waitFor();
@@ -73,9 +92,8 @@ async function combination(tools) {
 }
 
 async function rewrite(tools) {
-    const { text } = tools.programs.get("lamport_order").program.files[1];
-    const rewritten = text.replace("self.heard[from] = stamp;", "self.heard[from] = self.time;").replace(/^( +[^/\s].*[;{}])$/gm, "$1 /* mine */");
-    const box = await ran(tools, "lamport_order", [["broadcast/lamport_order.rs", text, rewritten]]);
+    const { text } = tools.programs.get("fifo_link").program.files[1];
+    const box = await ran(tools, "fifo_link", inFifo([text, REWRITE]));
     assert.match(await box.locator(".report-verdict").innerText(), /rewrites most of the algorithm/);
     assert.equal(await box.locator(".report-offer, .report-contrast").count(), 0);
 }
@@ -84,7 +102,7 @@ async function rewrite(tools) {
 async function fewRequests(tools) {
     const { page, programs, requests } = tools;
     const { text } = programs.get("fifo_link").program.files[1];
-    const many = text.replace(...README).replace(/^ {4}fn /gm, "    #[inline] fn ");
+    const many = text.replace("while let", "if number > 0 && let").replace(/^ {4}fn /gm, "    #[inline] fn ");
     const box = await ran(tools, "fifo_link", inFifo([text, many], HARMLESS));
     let [open, most, reply] = [0, 0, { json: { success: false, stderr: "error: no\n --> src/lib.rs:1:1" } }];
     await page.route("**/compile", async (route) => {

@@ -63,7 +63,7 @@ function* falseContrast({ run, original }, { says, ...sides }) {
         // The original may have the event at another time.
         const near = recordsAt(of, time).filter((record) => record.node === node);
         const records = side === "yours" || isAmong(of, near, event) ? near : of.trace.records;
-        for (const sentence of sides[side].split(/\. /).filter((it) => it && !/ (stays|becomes) | does (not|so one time fewer)$|more effects? follow/.test(it))) {
+        for (const sentence of sides[side].split(/\. /).filter((it) => it && !/^In [^,]+, \w+ is | (stays|becomes) | does (not|so one time fewer)$|more effects? follow/.test(it))) {
             if (!isAmong(run, records, sentence)) yield `${side} has no such effect: ${sentence}`;
             const undone = records.find((record) => kindOf(record) === "Crash")?.what.Crash.undone ?? [];
             for (const [noun, kind] of / loses /.test(sentence) ? Object.entries(NOUNS) : []) {

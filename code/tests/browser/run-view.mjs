@@ -174,6 +174,14 @@ async function language(page) {
 }
 
 /** @param {Page} page */
+async function plainValues(page) {
+    const run = { ...stuckRun(), scenario: "own" };
+    run.states = run.states.map(([event, node]) => [event, node, `Node { at: Some((${86_400e9 - Number(event) * 1e6}, ${event})), text: Some("Some(${event})") }`]);
+    const fields = await (await show(page, run)).locator(".run-view-states").innerText();
+    assert.match(fields, /at: \(9 ms before the start, 9\)\s+text: "Some\(9\)"/);
+}
+
+/** @param {Page} page */
 async function operations(page) {
     const op = (/** @type {number} */ client) => `op: OpId { client: ${client}, number: 0 }`;
     const records = [record(0, A, "Start"), record(0, B, "Start")];
@@ -277,6 +285,7 @@ export async function testRunView({ browser, folder, test }) {
         "a packet of the violation stays a thin arrow": markedPacket,
         "a cut is one row": cuts,
         "values have the lesson's names and durations, roles are true, and constants are folded": language,
+        "a field has no Some and no negative time, but its strings stay as they are": plainValues,
         "a history that is not linearizable has its bars from the start": operations,
         "every node is visible on a laptop, and the labels can be read on a phone": fitting,
         "taking over leaves the address as it is": takingOver,
