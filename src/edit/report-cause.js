@@ -14,10 +14,7 @@ class ReportCause {
 
     /** @param {RunView} view @param {boolean} isStandstill whether the violation is that something never happens @param {(place: CodePlace) => void} goTo */
     static of(view, isStandstill, goTo) {
-        /** @type {DecidingEvent[]} */
-        const events = view.events;
-        // No event of a standstill is known to be wrong.
-        const deciding = events.filter((event) => (isStandstill ? event.isFocus : event.isMarked)).slice(-ReportCause.#MOST.events);
+        const deciding = ReportCause.#deciding(view.events, isStandstill);
         const title = isStandstill ? "Look at this event first:" : `The deciding ${deciding.length === 1 ? "event" : "events"}:`;
         const parts = [
             ReportCause.faults(view),
@@ -26,6 +23,18 @@ class ReportCause {
             ...deciding.map((event) => ReportCause.#event(view, event, goTo)),
         ];
         return parts.some(Boolean) ? make("div", { class: "report-cause" }, ...parts) : undefined;
+    }
+
+    /** Returns the last marked events. If there is room, it goes to one that a needed crash interrupts. @param {DecidingEvent[]} events @param {boolean} isStandstill */
+    static #deciding(events, isStandstill) {
+        // No event of a standstill is known to be wrong.
+        if (isStandstill) return events.filter(({ isFocus }) => isFocus);
+        const marked = events.filter(({ isMarked }) => isMarked);
+        // The call of an operation says less than its answer.
+        const telling = marked.filter((it) => it === marked.at(-1) || it.kind !== "Request" || it.acts?.some(({ kind }) => kind === "Deliver"));
+        const interrupted = events.filter((it) => it.crash?.event.isNeeded && !telling.includes(it));
+        const chosen = [...interrupted, ...telling].slice(-ReportCause.#MOST.events);
+        return events.filter((it) => chosen.includes(it));
     }
 
     /** Names the faults without any of which the run keeps the guarantee. @param {RunView} view */

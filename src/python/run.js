@@ -38,14 +38,19 @@ class PythonRun {
         this.#recording = recording;
         this.#page = page;
         this.#calls = Map.groupBy(calls.keys(), (index) => calls[index].record);
-        const text = (/** @type {StateField[]} */ fields) => `Python { ${fields.map(({ name, open, items, close }) => `${name}: ${open}${items.join(", ")}${close}`).join(", ")} }`;
         /** @type {JudgedRun} */
         this.run = {
             scenario, names, about, trace, omitted, marked, main, needed, isStandstill, isHistory,
-            states: calls.flatMap(({ record, node, fields }) => (fields ? [[record, node, text(fields)]] : [])),
+            states: calls.flatMap(({ record, node, fields }) => (fields ? [[record, node, PythonRun.#text(fields)]] : [])),
             printed: calls.flatMap(({ record, printed }) => (printed ? [[record, printed]] : [])),
             effects: calls.flatMap(({ record, effects }) => effects.map(({ text, place }) => /** @type {[number, string, CodePlace?]} */ ([record, text, place]))),
         };
+    }
+
+    /** Prints a state for the viewer, which looks for the messages in a buffer by Rust's quotes. @param {StateField[]} fields */
+    static #text(fields) {
+        const texts = fields.map(({ name, open, items, close }) => `${name}: ${open}${items.join(", ")}${close}`);
+        return `Python { ${texts.join(", ").replaceAll("'", '"')} }`;
     }
 
     /** Prepares a view of `run` before it starts. @param {RunView} view */

@@ -92,6 +92,7 @@ export async function testPython(tools) {
         await page.locator(".run-view-output .report-event", { hasText: /B receives[^]*prints <b> 2/ }).waitFor();
         assert.match(await page.locator(".run-view-caption").innerText(), /the run ends with no packet in flight and no timer running/);
         assert.match(await page.locator(".run-view-states").innerText(), /buffer: {\('A', 2\): 'bravo'}/);
+        await page.locator(".run-view .lab-board").getByText("bravo").waitFor();
         const lines = page.locator(".python-lines");
         await page.locator(".report-deciding").getByRole("button").first().click();
         await lines.getByText(/^deliver\('A', 'alfa'\)/).waitFor();
@@ -244,7 +245,11 @@ export async function testPython(tools) {
             assert.equal(verdicts[0], verdicts[1]);
             assert.equal(await grade(page) + await events(), verdicts[0]);
             assert.equal(await steps(page), signs.replaceAll("p", "n"));
-            if (fault) await page.locator(".report-fault", { hasText: fault }).waitFor();
+            if (fault) {
+                await page.locator(".report-fault", { hasText: fault }).waitFor();
+                // The event that the crash interrupts has the missing store.
+                assert.match((await deciding(page))[0], /B receives \('write'/);
+            }
             await page.locator(".run-view-output").getByText("INFO:root:mistaken").first().waitFor();
             await press(page, "Grade all steps");
             await page.getByText(`${signs.indexOf("f")} of 5 steps passed`).waitFor({ timeout: 400_000 });
