@@ -108,7 +108,7 @@ class ProgramJudge {
 
     /** Uses one judge, and does not fall back on the other. @param {Verdict["judge"]} judge @param {JudgeWatch} watch @returns {Promise<Verdict>} */
     async judgeWith(judge, watch) {
-        if (judge !== "thorough") return this.#judgeQuickly(watch);
+        if (judge !== "thorough") return this.#judgeQuickly(watch, { isWide: true });
         if (this.#quick.unbalanced) return { outcome: "invalid", headline: "A bracket has no partner." };
         const verdict = await (this.#runner.token ? this.#judgeLocally(watch) : this.#judgeInPage(watch));
         if (!verdict) return { outcome: "unjudged", headline: "The thorough judge cannot run this part of your edit." };
@@ -240,13 +240,13 @@ class ProgramJudge {
         return placements.flatMap(([, scenario], index) => (!hasVariants || scenario.replaceAll("-", "").endsWith(variant) ? [index] : []));
     }
 
-    /** @param {JudgeWatch} watch */
-    async #judgeQuickly(watch) {
+    /** @param {JudgeWatch} watch @param {{ isWide?: boolean }} [sending] as `runOnPlayground` takes it */
+    async #judgeQuickly(watch, sending) {
         watch.signal.throwIfAborted();
         const { code, unbalanced } = this.#quick;
         if (this.#runner.token) return this.quickVerdict(await runLocally({ code }, watch));
         const words = unbalanced ? null : this.#program.words;
-        return this.quickVerdict(await runOnPlayground(this.#runner, { code, words }, watch));
+        return this.quickVerdict(await runOnPlayground(this.#runner, { code, words, ...sending }, watch));
     }
 
     /** Returns the verdict of the program's own runs. @param {ProgramEnding} ending */

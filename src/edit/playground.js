@@ -10,13 +10,14 @@ const PLAYGROUND_LIMITS = {
 
 /**
  * @param {ProgramRunner} runner
- * @param {{ code: string, words: string | null }} program `words` describe its bundle; `null` sends the code alone
+ * @param {{ code: string, words: string | null, isWide?: boolean }} program `words` describe its bundle; `null` sends the code alone.
+ *     `isWide` sends the whole bundle at once, so that no second request can follow
  * @param {{ signal: AbortSignal, onProgress: (progress: VerdictProgress) => void }} watch
  * @returns {Promise<ProgramEnding>}
  */
-async function runOnPlayground(runner, { code, words }, { signal, onProgress }) {
+async function runOnPlayground(runner, { code, words, isWide }, { signal, onProgress }) {
     onProgress({ says: "Compiling and running on the Rust Playground …" });
-    const { end, text } = await runner.execute({ code, tests: false, edition: "2024" }, words, signal);
+    const { end, text } = await runner.execute({ code, tests: false, edition: "2024" }, words, signal, isWide);
     switch (end) {
         case "timeout":
             return { end: "unjudged", output: "", reason: PLAYGROUND_LIMITS.timeout };

@@ -40,9 +40,9 @@ class RunComparison {
 
     /** The index of the event at which the edit's run opens. */
     get opening() {
-        const { events, violation } = this.#view;
-        // The end of a run may show only retransmissions.
-        const event = this.#first?.event ?? events.findLast(({ isMarked, records }) => isMarked && records.length > 0);
+        const { events, violation, isCutShort } = this.#view;
+        // The end of a run that is cut short may show only retransmissions.
+        const event = this.#first?.event ?? events.findLast(({ isMarked, records }) => isCutShort && isMarked && records.length > 0);
         return event ? events.indexOf(event) : violation;
     }
 

@@ -62,6 +62,8 @@ class RunView {
         this.events = events.all;
         /** The index of the event that shows the violation, or else of the last one. */
         this.violation = events.violation();
+        /** Whether the run goes on beyond its records. */
+        this.isCutShort = Boolean(run.omitted);
         this.#pictures = new RunPictures(viewer, overview, {
             id: this.#id,
             marked: run.marked,

@@ -148,7 +148,7 @@ async function otherSteps(tools) {
         ["send_seq: 0", "send_seq: 1"],
         ["self.seen.insert((named.sender,", "self.seen.insert((ctx.me,"],
     ].map((edit) => ["broadcast/eager.rs", ...edit]));
-    assert.match(eager, /guilty change[^]*original\s+\w delivers \w1[^]*insert\(\(ctx.me/);
+    assert.match(eager, /guilty change[^]*original\s+.*B delivers a1[^]*insert\(\(ctx.me/);
     const order = await afterExperiment(tools, "lamport_order", [
         ["time: 0,", "time: 10,"],
         ["|(sender, _)| *sender)", "|(sender, _)| *sender != ctx.me)"],

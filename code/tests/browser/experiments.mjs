@@ -125,6 +125,13 @@ async function fewRequests(tools) {
     assert.match(await box.locator(".report[data-outcome=broken]").innerText(), /You have stopped it/);
 }
 
+/** The quick runs find a mistake that the thorough judge does not run, so they also judge its parts. */
+async function quickRuns(tools) {
+    const said = await afterExperiment(tools, "lamport_clock", [["lamport_clock.rs", "use ", "const SPARE: u8 = 0;\nuse "], ["lamport_clock.rs", ".check();", '.check(); panic!("mine");']]);
+    assert.match(said, /guilty change is at lamport_clock.rs:\d+[^]*alone passes/);
+    assert.deepEqual(tools.requests, ["/compile", ...Array(1 + 2).fill("/evaluate.json")]);
+}
+
 /** Whichever of up to eight changes is guilty, and whichever needs another to compile, the search ends with a true answer. */
 function allSearches() {
     const ChangeSearch = runInNewContext(`${source("source-changes")}\n${source("change-search")}\nChangeSearch`);
@@ -160,6 +167,7 @@ export const EXPERIMENTS = {
     "the search for a guilty change always ends with a true answer": allSearches,
     "passages that share a declaration or a bracket are one change": grouping,
     [sweep("the experiment says so if only a combination fails")]: combination,
+    [sweep("a failure in the quick runs is tried with those, one request each")]: quickRuns,
     [sweep("a rewrite is called that, and gets no experiment")]: rewrite,
     [sweep("a click sends at most four requests, one after another, and can be stopped")]: fewRequests,
 };

@@ -8,7 +8,7 @@ interface Execution {
 }
 
 interface ProgramRunner {
-    execute(program: { code: string; tests: boolean; edition: string }, words: string | null, signal?: AbortSignal): Promise<Execution>;
+    execute(program: { code: string; tests: boolean; edition: string }, words: string | null, signal?: AbortSignal, isWide?: boolean): Promise<Execution>;
 }
 
 /** How a program has ended, on the Playground or under `cargo book serve`. */
