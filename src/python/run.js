@@ -25,6 +25,8 @@ class PythonStates extends RunStates {
 class PythonRun {
     /** The number of an event's effects that are listed. A flood has thousands. */
     static #MOST_EFFECTS = 20;
+    /** The board of these scenarios cannot follow a message through Python's packets, so it would show empty buffers. */
+    static #WITH_BUFFERS = ["fifo-link", "lamport-total-order"];
 
     #recording;
     #page;
@@ -40,17 +42,18 @@ class PythonRun {
         this.#calls = Map.groupBy(calls.keys(), (index) => calls[index].record);
         /** @type {JudgedRun} */
         this.run = {
-            scenario, names, about, trace, omitted, marked, main, needed, isStandstill, isHistory,
+            scenario: PythonRun.#WITH_BUFFERS.includes(scenario ?? "") ? "python" : scenario,
+            names, about, trace, omitted, marked, main, needed, isStandstill, isHistory,
             states: calls.flatMap(({ record, node, fields }) => (fields ? [[record, node, PythonRun.#text(fields)]] : [])),
             printed: calls.flatMap(({ record, printed }) => (printed ? [[record, printed]] : [])),
             effects: calls.flatMap(({ record, effects }) => effects.map(({ text, place }) => /** @type {[number, string, CodePlace?]} */ ([record, text, place]))),
         };
     }
 
-    /** Prints a state for the viewer, which looks for the messages in a buffer by Rust's quotes. @param {StateField[]} fields */
+    /** Prints a state, from which the view learns which events change it. @param {StateField[]} fields */
     static #text(fields) {
         const texts = fields.map(({ name, open, items, close }) => `${name}: ${open}${items.join(", ")}${close}`);
-        return `Python { ${texts.join(", ").replaceAll("'", '"')} }`;
+        return `Python { ${texts.join(", ")} }`;
     }
 
     /** Prepares a view of `run` before it starts. @param {RunView} view */

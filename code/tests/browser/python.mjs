@@ -92,7 +92,7 @@ export async function testPython(tools) {
         await page.locator(".run-view-output .report-event", { hasText: /B receives[^]*prints <b> 2/ }).waitFor();
         assert.match(await page.locator(".run-view-caption").innerText(), /the run ends with no packet in flight and no timer running/);
         assert.match(await page.locator(".run-view-states").innerText(), /buffer: {\('A', 2\): 'bravo'}/);
-        await page.locator(".run-view .lab-board").getByText("bravo").waitFor();
+        assert.equal(await page.getByText("waiting in the buffer").count(), 0, "no board contradicts that state");
         const lines = page.locator(".python-lines");
         await page.locator(".report-deciding").getByRole("button").first().click();
         await lines.getByText(/^deliver\('A', 'alfa'\)/).waitFor();
