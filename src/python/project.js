@@ -14,8 +14,8 @@ class PythonProject {
         this.result = new PythonResult(this.editor, this.sandbox, this.isProblem);
         this.report = this.result.report;
         /** @type {VerdictStep[]} */
-        this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about], dataset: { failure } }) =>
-            ({ name: name.textContent, about: about.textContent, failure, is: "not graded" }));
+        this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about] }) =>
+            ({ name: name.textContent, about: about.textContent, failure: "fails", is: "not graded" }));
         /** The grader's remarks on the steps that have passed. @type {Set<string>} */
         this.remarks = new Set();
         this.report.clear(this.steps);
@@ -53,7 +53,7 @@ class PythonProject {
             report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code, !isWhole && this.result.failure));
             this.mark(this.running(), "failed");
             if (report.passed) report.remarks.unshift(...this.remarks);
-            drawn = this.result.show(report, code, this.steps);
+            drawn = this.result.show(report, code, report.passed ? this.steps : this.stepsIn(report.recording));
             if (report.passed && !this.isProblem) this.solve();
         } catch (error) {
             this.mark(this.running(), "not graded");
@@ -70,6 +70,15 @@ class PythonProject {
         this.report.reveal();
         await drawn;
         if (document.activeElement === this.grader && !report?.passed) this.report.revealRun();
+    }
+
+    /** Makes the steps agree with the failing run that is shown, as `steps_in_run.rs` says. @param {PythonRecording} [recording] @returns {VerdictStep[]} */
+    stepsIn(recording) {
+        return this.steps.map((step, index) => {
+            const { isRefuted = false, failure = step.failure, isDescribed = true } = recording?.steps[index] ?? {};
+            if (step.is === "passed" && isRefuted) this.mark(index, "not fully tried");
+            return step.is === "failed" ? { ...step, failure, about: isDescribed ? step.about : "" } : step;
+        });
     }
 
     /** @param {any[]} news */

@@ -5,13 +5,13 @@ use distsys::search::{Rule, drawn_run};
 use solutions::SOLUTIONS;
 
 fn named(name: &str) -> Scenario {
-    grader::watched((SOLUTIONS.iter().find(|it| it.name == name).unwrap().scenario)())
+    grader::watched((SOLUTIONS.iter().find(|it| it.name == name).expect("it is listed").scenario)())
 }
 
 /// Returns the numbers of records and of deliveries of the whole run, and of the run until it has settled.
 fn counts(scenario: &Scenario, run: &Run) -> [(usize, u64); 2] {
     [run.verdict(scenario), run.verdict_once_settled(scenario)].map(|verdict| {
-        let world = verdict.unwrap().world;
+        let world = verdict.expect("it can be run").world;
         (world.records(), world.delivered())
     })
 }

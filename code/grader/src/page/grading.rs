@@ -2,8 +2,9 @@
 
 use super::output::{self, Progress, Tried, Verdict};
 use super::{Runner, shown};
+use crate::report::steps_in_run::{StepInRun, steps_in_run};
 use crate::trials::plan::Effort;
-use crate::verdict::charges::judged;
+use crate::verdict::charges::{Why, judged};
 use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps, played_smaller};
 use crate::verdict::known::{SMALLER, noted};
 use crate::verdict::task::{Answer, Player, Task};
@@ -45,7 +46,7 @@ pub(super) fn verdict(
         &mut on_step,
     )?;
     let (smaller, results) = (player.smaller, results.borrow());
-    let steps = results.as_steps(None);
+    let mut steps = results.as_steps(None);
     let mut verdict = match &grade.failure {
         Some(Failure { run, why, .. }) => shown::failed(runner, scenario, (run, why), &steps)?,
         None => match results.steps.values().find_map(|it| it.untried.first()) {
@@ -54,9 +55,28 @@ pub(super) fn verdict(
         },
     };
     verdict.remarks.extend(played_smaller(smaller).filter(|_| grade.failure.is_none()));
+    if let (Some(Failure { why: Why::Broken(guarantee), .. }), Some(run)) =
+        (&grade.failure, &verdict.run)
+    {
+        let failure = (&**guarantee, &*run.trace.records);
+        correct(&mut steps, steps_in_run((template, scenario), failure, runner.compares()));
+    }
     verdict.steps = steps;
     verdict.tried = results.tried();
     Ok(verdict)
+}
+
+/// Makes the steps agree with the failing run that is shown.
+fn correct(steps: &mut [output::Step], in_run: Vec<StepInRun>) {
+    for (step, StepInRun { is_refuted, failure, is_described }) in steps.iter_mut().zip(in_run) {
+        match step.is {
+            "passed" if is_refuted => step.is = "not fully tried",
+            "failed" => {
+                (step.failure, step.about) = (failure, if is_described { step.about } else { "" });
+            }
+            _ => {}
+        }
+    }
 }
 
 fn passed(
@@ -91,7 +111,7 @@ impl Results {
                 None if running == Some(index) => "running",
                 None => "not graded",
             };
-            output::Step { name: step.name, about: step.wanted, failure: step.runs.failure(), is }
+            output::Step { name: step.name, about: step.wanted, failure: "fails", is }
         });
         steps.collect()
     }

@@ -6,12 +6,12 @@
 mod accident;
 mod grading;
 pub mod instances;
-mod needed;
+pub(crate) mod needed;
 mod original;
 mod output;
 mod printing;
 mod processes;
-mod recording;
+pub(crate) mod recording;
 mod searching;
 mod shown;
 mod witness;

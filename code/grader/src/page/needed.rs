@@ -2,29 +2,15 @@
 //!
 //! Shrinking removes most other faults, but it may run out of time, and it keeps those whose removal makes the run longer.
 
-use crate::foreign::Breach;
-use distsys::layer::{MILLIS, Time};
+use crate::report::steps_in_run::USUAL_DELAY;
 use distsys::scenarios::{Run, Scenario};
 use distsys::sim::{Fate, PacketId, Record, Script, Text, What};
 
 /// A run with more faults than this has not been shrunk, and no sentence could name them.
 const MOST_FAULTS: usize = 24;
-/// The time that a packet takes in a run that has been shrunk.
-const USUAL_DELAY: Time = 10 * MILLIS;
-
-impl Breach<'_> {
-    /// Returns the records of the faults that the run needs, as the judge of Rust finds them.
-    pub fn needed_faults(&self) -> Result<Vec<usize>, String> {
-        faults(self.scenario, self.run, self.guarantee)
-    }
-}
 
 /// Returns the records of the faults and the late packets without any of which the run keeps the guarantee.
-pub(super) fn faults(
-    scenario: &Scenario,
-    run: &Run,
-    guarantee: &str,
-) -> Result<Vec<usize>, String> {
+pub fn faults(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Vec<usize>, String> {
     let (records, others) = (run.played_trace(scenario)?.records, without_one_fault(&run.script));
     let mut needed = Vec::new();
     if others.len() > MOST_FAULTS {

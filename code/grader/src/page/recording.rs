@@ -264,7 +264,7 @@ fn end_of_event(records: &[Record<Text>], length: usize) -> usize {
 }
 
 /// Returns the number of records after which a run only goes on with heartbeats, retransmissions or futile elections.
-fn length_without_repetitions(records: &[Record<Text>]) -> usize {
+pub fn length_without_repetitions(records: &[Record<Text>]) -> usize {
     let is_result = |it: &Record<Text>| {
         matches!(it.what, What::Deliver { .. } | What::Store { .. } | What::Facts { .. })
     };

@@ -10,5 +10,6 @@ pub(crate) mod shown;
 pub(crate) mod single_run;
 pub(crate) mod smallest;
 pub(crate) mod steps;
+pub(crate) mod steps_in_run;
 pub(crate) mod storm;
 pub(crate) mod text;

@@ -97,20 +97,6 @@ pub enum Runs {
     Changes(u32),
 }
 
-impl Runs {
-    /// Returns the label of a step that fails in these runs. The step's own name might be a guarantee that holds.
-    #[doc(hidden)]
-    pub fn failure(self) -> &'static str {
-        match self {
-            Runs::Idle | Runs::Calm => "fails in the simplest runs",
-            Runs::Lossy => "fails if packets or clocks misbehave",
-            Runs::Cut => "fails in runs with outages",
-            Runs::Crashes => "fails in runs with crashes",
-            Runs::Changes(_) => "fails in the search",
-        }
-    }
-}
-
 /// The guarantees of a scenario that a step judges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Judged {

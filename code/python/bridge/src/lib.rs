@@ -13,7 +13,7 @@ mod tasks;
 
 use distsys::scenarios::Run;
 use grader::Effort;
-use grader::foreign::{Breach, Steps};
+use grader::foreign::{Steps, needed_faults};
 use projects::Project;
 use serde::Deserialize;
 use serde_json::Value;
@@ -69,13 +69,9 @@ fn answer(project: Project, question: Question) -> Result<Value, String> {
             grading::retry(project, step, &guarantee, read(&run)?)
         }
         Question::Replay(run) => grading::replay(project, &read(&run)?),
-        Question::Record { guarantee, run } => {
-            recording::record(&project.own(), &read(&run)?, &guarantee)
-        }
+        Question::Record { guarantee, run } => recording::record(project, &read(&run)?, &guarantee),
         Question::Faults { guarantee, run } => {
-            let breach =
-                Breach { scenario: &project.own(), run: &read(&run)?, guarantee: &guarantee };
-            breach.needed_faults().map(Value::from)
+            needed_faults(&project.own(), &read(&run)?, &guarantee).map(Value::from)
         }
         Question::Hint { index, step, guarantee, run } => {
             grading::hint(project, index, step, &guarantee, &read(&run)?)

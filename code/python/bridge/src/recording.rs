@@ -1,18 +1,15 @@
 //! Records the run that a page draws. `judged_run.py` adds the states and the lines.
 
-use distsys::scenarios::{Run, Scenario};
-use distsys::sim::{Move, Record, Text, What};
+use crate::projects::Project;
+use distsys::scenarios::Run;
+use distsys::sim::Move;
 use distsys::spec::Kind;
-use grader::foreign::most_telling;
+use grader::foreign::{length_without_repetitions, most_telling, steps_in_run};
 use serde_json::{Value, json};
 
-/// The number of records that are shown after the last result, so that a reader sees what repeats.
-const AFTER_RESULTS: usize = 150;
-/// The greatest number of records that are shown after the last request or fault.
-const AFTER_PLAN: usize = 2_000;
-
 /// Returns the parts of a `JudgedRun` (`tests/browser/verdict.d.ts`) that only the simulator knows.
-pub(crate) fn record(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Value, String> {
+pub(crate) fn record(project: Project, run: &Run, guarantee: &str) -> Result<Value, String> {
+    let scenario = &project.own();
     let report = run.verdict(scenario)?.report_as_planned(scenario);
     let broken = most_telling(&report, guarantee);
     let marked = broken.map_or(&[][..], |(_, violation)| &violation.records[..]);
@@ -27,24 +24,14 @@ pub(crate) fn record(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<
     let mut world = scenario.open(run)?;
     while world.records() < length && world.play(Move::Next).is_ok() {}
     let omitted = if is_standstill || proven.is_none() { all.len() } else { 0 };
+    let trace = world.trace();
     Ok(json!({
+        "steps": steps_in_run((project.template, scenario), (guarantee, &trace.records), false),
         "scenario": scenario.name,
-        "trace": world.trace(),
+        "trace": trace,
         "omitted": omitted.saturating_sub(world.records()),
         "marked": marked,
         "isStandstill": is_standstill,
         "isHistory": guarantee.ends_with("::linearizable"),
     }))
-}
-
-/// Returns the number of records after which a run only goes on with heartbeats, retransmissions or futile elections.
-fn length_without_repetitions(records: &[Record<Text>]) -> usize {
-    let is_result = |it: &Record<Text>| {
-        matches!(it.what, What::Deliver { .. } | What::Store { .. } | What::Facts { .. })
-    };
-    let is_planned =
-        |it: &Record<Text>| it.cause.is_none() || matches!(it.what, What::Crash { .. });
-    let last_planned = records.iter().rposition(is_planned).unwrap_or(0);
-    let last_result = records.iter().rposition(is_result).unwrap_or(0).max(last_planned);
-    (last_result + AFTER_RESULTS).min(last_planned + AFTER_PLAN)
 }

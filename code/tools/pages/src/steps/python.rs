@@ -64,8 +64,7 @@ pub(super) fn edits(page: &Document, cache: &Cache<'_>) -> Result<Edits> {
 fn editor(starter: &Starter) -> String {
     let steps = starter.template.steps.iter().map(|it| {
         format!(
-            "<li data-failure=\"{}\"><strong>{}</strong> <span>{}</span></li>",
-            it.runs.failure(),
+            "<li><strong>{}</strong> <span>{}</span></li>",
             literal(it.name),
             literal(it.wanted)
         )
