@@ -25,7 +25,7 @@ class ReportCause {
         return parts.some(Boolean) ? make("div", { class: "report-cause" }, ...parts) : undefined;
     }
 
-    /** Returns the last marked events. If there is room, it goes to one that a needed crash interrupts. @param {DecidingEvent[]} events @param {boolean} isStandstill */
+    /** Returns the last marked events. If there is room, it goes to one that a needed crash interrupts. Adds the recovery from such a crash. @param {DecidingEvent[]} events @param {boolean} isStandstill */
     static #deciding(events, isStandstill) {
         // No event of a standstill is known to be wrong.
         if (isStandstill) return events.filter(({ isFocus }) => isFocus);
@@ -34,7 +34,9 @@ class ReportCause {
         const telling = marked.filter((it) => it === marked.at(-1) || it.kind !== "Request" || it.acts?.some(({ kind }) => kind === "Deliver"));
         const interrupted = events.filter((it) => it.crash?.event.isNeeded && !telling.includes(it));
         const chosen = [...interrupted, ...telling].slice(-ReportCause.#MOST.events);
-        return events.filter((it) => chosen.includes(it));
+        // A missing store shows only in what a node has forgotten when it recovers.
+        const recovery = events.find((it) => it.kind === "Recover" && it.changes?.length && events.some(({ kind, node, isNeeded }) => kind === "Crash" && isNeeded && node === it.node));
+        return events.filter((it) => chosen.includes(it) || it === recovery);
     }
 
     /** Names the faults without any of which the run keeps the guarantee. @param {RunView} view */
@@ -74,7 +76,8 @@ class ReportCause {
             changes: changes.slice(0, most.changes).map(({ name, before, after }) => ({ name, before: before && cut(before), after: cut(after) })),
         }, goTo);
         const isAbridged = effects.length > most.effects || changes.length > most.changes;
-        return make("div", { class: "report-deciding" }, make("div", {}, ReportCause.#time(view, event), `: ${says}`, isAbridged && ". Among other things:"), ...rows);
+        const since = event.kind === "Recover" && changes.length > 0 && ". Its state is compared with that before the crash";
+        return make("div", { class: "report-deciding" }, make("div", {}, ReportCause.#time(view, event), `: ${says}`, since, isAbridged && ". Among other things:"), ...rows);
     }
 
     /** Creates a link to an event. @param {RunView} view @param {RunEvent} event */
