@@ -2,6 +2,8 @@
 
 use crate::label::label;
 use crate::wording::reworded;
+use crate::{Style, Text, Trace};
+use simulator::trace::What;
 use std::collections::BTreeSet;
 
 /// Phrases of explanations that name a value by its variant, and what a caption says instead.
@@ -31,6 +33,29 @@ pub fn in_words(explanation: &str) -> String {
 #[doc(hidden)]
 pub fn in_words_for_report(explanation: &str) -> String {
     worded(explanation, &[10])
+}
+
+/// Replaces the numbers of clients in an explanation by the nodes that they asked, because pictures
+/// show only the nodes.
+#[doc(hidden)]
+pub fn with_nodes(explanation: &str, trace: &Trace<Text>, style: &Style) -> String {
+    let mut parts = explanation.split("client ");
+    let mut text = parts.next().unwrap_or_default().to_string();
+    for part in parts {
+        let end = part.find(|c: char| !c.is_ascii_digit()).unwrap_or(part.len());
+        let (number, rest) = part.split_at(end);
+        let name = format!("client: {number},");
+        let asked = trace.records.iter().find(|record| {
+            matches!(&record.what, What::Request { request, .. } if request.contains(&name))
+        });
+        match asked {
+            Some(record) if !number.is_empty() => {
+                text += &format!("node {}{rest}", style.name(record.node));
+            }
+            _ => text += &format!("client {part}"),
+        }
+    }
+    text
 }
 
 /// `units` are the numbers of thousandths to which decimals may be rounded, the coarsest first.

@@ -12,6 +12,7 @@ use super::svg::{Medium, draw};
 use super::transcript::{Narrator, transcript};
 use super::{Style, Text, Trace};
 use simulator::trace::What;
+use std::collections::BTreeSet;
 
 #[cfg(feature = "histories")]
 use super::history::CSS as BARS;
@@ -104,7 +105,13 @@ fn picture(
     super::layout::crosses::clear_crosses(&mut layout, &story);
     let backdrop = annotate(&mut layout, &story);
     explain_bars(&mut layout);
-    let marked = &style.marked | &annotations.wrong;
+    let rings = mark(&mut layout, &(&style.marked | &annotations.wrong));
+    let svg = draw(id, &Narrator::of(&story, style), &layout, &backdrop, medium);
+    svg.replacen("</svg>", &(rings + "</svg>"), 1)
+}
+
+/// Turns the labels of these records red, and returns rings around their events.
+pub(crate) fn mark(layout: &mut Layout, marked: &BTreeSet<usize>) -> String {
     let is_marked = |index: Option<usize>| index.is_some_and(|it| marked.contains(&it));
     for label in layout.labels.iter_mut().filter(|label| is_marked(label.index)) {
         label.look = Look::Fault;
@@ -114,16 +121,11 @@ fn picture(
     let ring = |(_, Point { x, y })| {
         format!("<circle class=\"run-violation\" cx=\"{x}\" cy=\"{y}\" r=\"12\"/>\n")
     };
-    let rings: String = events.filter(|(index, _)| is_marked(*index)).map(ring).collect();
-    draw(id, &Narrator::of(&story, style), &layout, &backdrop, medium).replacen(
-        "</svg>",
-        &(rings + "</svg>"),
-        1,
-    )
+    events.filter(|(index, _)| is_marked(*index)).map(ring).collect()
 }
 
 /// Adds a line below the picture for each kind of bar that has no label.
-fn explain_bars(layout: &mut Layout) {
+pub(crate) fn explain_bars(layout: &mut Layout) {
     for (kind, text) in [
         (SpanKind::Interval, "amber: clock uncertainty"),
         (SpanKind::Standing(Standing::InDoubt), "amber: in doubt"),

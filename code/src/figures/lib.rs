@@ -35,6 +35,9 @@
 pub mod annotations;
 #[cfg(feature = "pages")]
 pub mod board;
+#[cfg(feature = "pages")]
+#[doc(hidden)]
+pub mod boxed;
 #[cfg(feature = "runs")]
 mod clock_label;
 #[cfg(feature = "histories")]

@@ -3,11 +3,11 @@
 use super::output::{Accident, JudgedRun, Place};
 use super::printing;
 use crate::report::cause::{self, Broken, Details, Edited};
-use crate::report::shown::{AT_REST, Show, most_telling, waited, with_nodes};
+use crate::report::shown::{AT_REST, Show, most_telling, waited};
 use crate::solution::guard::NO_PANIC;
 use crate::verdict::earliest::first_showing;
 use distsys::draw::Style;
-use distsys::draw::explanation::in_words_for_report;
+use distsys::draw::explanation::{in_words_for_report, with_nodes};
 use distsys::draw::values::{Values, abridged};
 use distsys::layer::NodeId;
 use distsys::node::ms;

@@ -5,6 +5,7 @@ use super::focus::{PICTURE, SCREEN, focus};
 use super::text::capitalised;
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::task::{Answer, Cause, Shown};
+use distsys::draw::explanation::with_nodes;
 use distsys::draw::story::Story;
 use distsys::draw::{Layers, Style, svg, terminal, terminal_lines, transcript};
 use distsys::layer::MILLIS;
@@ -216,26 +217,4 @@ fn event(trace: &Trace<Text>, style: &Style, record: Option<usize>) -> String {
     }
     let sentence = transcript(trace, &style).into_iter().find(|sentence| sentence.index == event);
     sentence.map(|sentence| sentence.text).unwrap_or_default()
-}
-
-/// Replaces the numbers of clients in an explanation by the nodes that they asked, because pictures
-/// show only the nodes.
-pub(crate) fn with_nodes(explanation: &str, trace: &Trace<Text>, style: &Style) -> String {
-    let mut parts = explanation.split("client ");
-    let mut text = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        let end = part.find(|c: char| !c.is_ascii_digit()).unwrap_or(part.len());
-        let (number, rest) = part.split_at(end);
-        let name = format!("client: {number},");
-        let asked = trace.records.iter().find(|record| {
-            matches!(&record.what, What::Request { request, .. } if request.contains(&name))
-        });
-        match asked {
-            Some(record) if !number.is_empty() => {
-                text += &format!("node {}{rest}", style.name(record.node));
-            }
-            _ => text += &format!("client {part}"),
-        }
-    }
-    text
 }

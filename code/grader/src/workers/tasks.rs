@@ -88,7 +88,7 @@ impl Tasks {
         self.all.len()
     }
 
-    /// Lets `ask` answer the task with this index, and smaller ones if its run is too [`large`].
+    /// Lets `ask` answer the task with this index, and smaller ones if its run is too large.
     pub fn play(
         &self,
         index: usize,

@@ -52,6 +52,14 @@ impl Canvas {
         width
     }
 
+    /// Draws a red frame around a box that shows a violation.
+    pub(crate) fn violation(&mut self, (x, y): (i32, i32), (width, height): (i32, i32)) {
+        self.raw(&format!(
+            "<rect class=\"run-violation\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"5\" \
+             style=\"fill:none;stroke-width:3\"/>"
+        ));
+    }
+
     /// Draws a line.
     pub(crate) fn path(&mut self, way: &str, colour: &str, width: i32) {
         self.raw(&format!("<path d=\"{way}\" style=\"stroke:{colour};stroke-width:{width}\"/>"));

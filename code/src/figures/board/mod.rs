@@ -12,6 +12,8 @@ mod roles;
 mod votes;
 
 pub use buffers::{Buffer, buffers};
+#[doc(hidden)]
+pub use buffers::{WrongMessage, buffers_within};
 pub use links::links;
 pub use overlap::{QuorumSet, overlap};
 pub use positions::{Position, positions};

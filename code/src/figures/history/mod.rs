@@ -5,6 +5,8 @@ mod layout;
 mod svg;
 mod text;
 
+#[doc(hidden)]
+pub use svg::sketch_within;
 pub(crate) use svg::wrap;
 pub use svg::{CSS, figure, inline, marked, sketch, svg};
 pub use text::text;

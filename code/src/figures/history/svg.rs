@@ -20,6 +20,8 @@ const LINE: i32 = 18;
 const NARROWEST: i32 = 360;
 /// Length up to which the lines of a sketch are stretched.
 const SHORTEST: i32 = 280;
+/// The same in a box that has the room.
+const SHORTEST_IN_A_BOX: i32 = 480;
 
 /// Returns the window as an SVG file: a line for each client with the operations as bars, and the
 /// verdict in words below.
@@ -68,6 +70,12 @@ pub fn sketch(id: &str, window: &Window) -> String {
     picture(&identifier(id), window, Medium::Sketch)
 }
 
+/// Like [`sketch`], but for a box of this width. The events move as close together as it needs, or as their labels allow.
+#[doc(hidden)]
+pub fn sketch_within(id: &str, window: &Window, width: i32) -> String {
+    picture_within(&identifier(id), window, Medium::Sketch, Some(width))
+}
+
 /// The place in which a picture is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Medium {
@@ -96,9 +104,14 @@ fn explanation(window: &Window, width: i32) -> Vec<String> {
 }
 
 fn picture(id: &str, window: &Window, medium: Medium) -> String {
+    picture_within(id, window, medium, None)
+}
+
+fn picture_within(id: &str, window: &Window, medium: Medium, widest: Option<i32>) -> String {
     let mut layout = Layout::of(window, &METRICS);
-    if medium == Medium::Sketch && layout.width < SHORTEST {
-        let more = (SHORTEST - layout.width) / (2 * window.bars.len() as i32 + 1);
+    let shortest = widest.map_or(SHORTEST, |_| SHORTEST_IN_A_BOX);
+    if medium == Medium::Sketch && layout.width < shortest {
+        let more = (shortest - layout.width) / (2 * window.bars.len() as i32 + 1);
         layout = Layout::of(window, &Metrics { step: METRICS.step + more, ..METRICS });
     }
     let name = |client: u32| match window.names.get(&client) {
@@ -107,6 +120,9 @@ fn picture(id: &str, window: &Window, medium: Medium) -> String {
     };
     let names = layout.clients.iter().map(|client| text_width(&name(*client)) * 6 / 5);
     let left = names.max().unwrap_or(0) + MARGIN + 8;
+    if let Some(widest) = widest.filter(|it| left + layout.width + 16 > *it) {
+        layout = closer(window, widest - left - 16);
+    }
     let width = left + layout.width + 16;
     let (width, words) = match medium {
         Medium::Sketch => (width, Vec::new()),
@@ -133,6 +149,12 @@ fn picture(id: &str, window: &Window, medium: Medium) -> String {
         out += &format!("<text class=\"run-start\" x=\"{MARGIN}\" y=\"{y}\">{line}</text>\n");
     }
     out + "</svg>\n"
+}
+
+/// Returns the widest layout that keeps to this width, or else the narrowest.
+fn closer(window: &Window, width: i32) -> Layout {
+    let with = |step| Layout::of(window, &Metrics { step, point: 12, gap: 4, ..METRICS });
+    (5..=3 * METRICS.step).rev().map(with).find(|it| it.width <= width).unwrap_or_else(|| with(4))
 }
 
 /// Escapes a text for a picture and removes the backquotes.

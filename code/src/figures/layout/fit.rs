@@ -22,14 +22,9 @@ const MOST: usize = 400;
 
 /// Returns a layout that is narrow enough for a phone, or else for a laptop, or else the usual one.
 pub(crate) fn fitted(story: &Story, style: &Style) -> Layout {
-    first_of(story, style, &[PHONE, LAPTOP])
-}
-
-/// Returns a layout that keeps to the first possible of these widths, or else the usual one.
-pub(crate) fn first_of(story: &Story, style: &Style, widths: &[i32]) -> Layout {
     let usual = Layout::of_story(story, style);
     let moments = moments(story, style);
-    let limits = widths.iter().copied();
+    let limits = [PHONE, LAPTOP].into_iter();
     let mut limits = limits.filter(|&widest| widest < usual.width && moments.len() <= MOST);
     limits.find_map(|widest| within(story, style, &moments, widest)).unwrap_or(usual)
 }
@@ -78,7 +73,7 @@ fn narrowed(mut frame: Frame, gap: i32, labels_quiet: bool) -> Frame {
 
 /// Breaks a text into as few lines of this width as possible: after commas if that is enough, and otherwise so that the
 /// lines are about equally long.
-fn wrapped(text: &str, width: i32) -> String {
+pub(crate) fn wrapped(text: &str, width: i32) -> String {
     if is_spelled(text) {
         let mut ways = (13..=28).rev().map(|characters| broken(text, characters));
         return ways.find(|it| text_width(it) <= width).unwrap_or_else(|| broken(text, 12));

@@ -5,6 +5,34 @@ pub const LINE: i32 = 16;
 
 pub use crate::drawing::text_width;
 
+/// The size of a picture's letters, in pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Letters(pub(crate) i32);
+
+impl Letters {
+    /// The size for which [`text_width`] measures.
+    pub(crate) const USUAL: Letters = Letters(13);
+    /// The size in a narrow box.
+    #[cfg(feature = "pages")]
+    pub(crate) const SMALL: Letters = Letters(11);
+
+    pub(crate) fn width(self, text: &str) -> i32 {
+        (text_width(text) * self.0 + Self::USUAL.0 - 1) / Self::USUAL.0
+    }
+
+    /// Returns the width in the usual letters of a text that has this width in these.
+    #[cfg(feature = "pages")]
+    pub(crate) fn as_usual(self, width: i32) -> i32 {
+        width * Self::USUAL.0 / self.0
+    }
+
+    /// Returns the size of plain letters that are as wide as bold ones of this size.
+    #[cfg(feature = "pages")]
+    pub(crate) fn bold(self) -> Letters {
+        Letters(self.0 + 1)
+    }
+}
+
 /// Returns the height of the lines of a text below its first.
 pub(crate) fn overhang(text: &str) -> i32 {
     LINE * text.matches('\n').count() as i32

@@ -2,6 +2,8 @@
 
 #[cfg(feature = "runs")]
 mod arrows;
+#[cfg(feature = "pages")]
+pub(crate) mod boxed;
 #[cfg(feature = "runs")]
 pub(crate) mod clocks;
 #[cfg(feature = "pages")]

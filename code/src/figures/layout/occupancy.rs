@@ -1,6 +1,6 @@
 //! Keeps track of the occupied parts of a picture.
 
-use super::measure::{Direction, LINE, Point, Room, overhang, text_width};
+use super::measure::{Direction, LINE, Letters, Point, Room, overhang};
 use super::{Anchor, Arrow, Label, Place, Span, Tip};
 
 /// Height of the strips by which labels and arrows are looked up.
@@ -70,6 +70,30 @@ impl Occupancy {
         near.map(crossed).sum::<usize>() + 2 * bars.count()
     }
 
+    /// Returns whether the label of this record would cover the arrow, the cross or the cut of another.
+    #[cfg(feature = "pages")]
+    pub(crate) fn covers_a_line(&self, room: &Room, index: usize) -> bool {
+        let (_, _, top, bottom) = room.bounds();
+        let near = self.arrow_strips.near(top - LINE, bottom + LINE).map(|i| &self.arrows[i]);
+        let is_covered = |&Arrow { from, to, tip, loops, .. }: &Arrow| {
+            let is_on_line = if loops == 0 {
+                room.crossed_by(from, to)
+            } else {
+                let centre = Point::at(from.x + loops * 12, i32::midpoint(from.y, to.y));
+                room.overlaps(&Room::around(centre, 24, to.y - from.y + 2, Direction::LEVEL))
+            };
+            let along = Direction::between(from, to);
+            let cross = Point::at(to.x - along.x / 100, to.y - along.y / 100);
+            is_on_line
+                || tip == Tip::Cross
+                    && room.overlaps(&Room::around(cross, 10, 10, Direction::LEVEL))
+        };
+        let mut cuts = self.bars.iter().filter(|bar| bar.index != Some(index));
+        near.filter(|arrow| arrow.index != index).any(is_covered)
+            || cuts
+                .any(|bar| room.crossed_by(Point::at(bar.x, bar.top), Point::at(bar.x, bar.bottom)))
+    }
+
     /// Returns whether an arrow passes through the mark at this point, so that it would seem to begin or end there.
     pub(crate) fn is_passed(&self, at: Point) -> bool {
         let around = Room::around(at, 12, 16, Direction::LEVEL);
@@ -101,7 +125,14 @@ impl Place {
 
     /// Returns a horizontal place whose first line begins at `at`, or ends there if `side` is -1.
     pub(crate) fn beside(at: Point, text: &str, side: i32) -> Self {
-        let (width, more) = (text_width(text), overhang(text));
+        Letters::USUAL.beside(at, text, side)
+    }
+}
+
+impl Letters {
+    /// Returns the place of [`Place::beside`] for a text in these letters.
+    pub(crate) fn beside(self, at: Point, text: &str, side: i32) -> Place {
+        let (width, more) = (self.width(text), overhang(text));
         let centre = Point::at(at.x + side * (width / 2 + 1), at.y + more / 2);
         let anchor = if side < 0 { Anchor::End } else { Anchor::Start };
         let room = Room::around(centre, width + 2, LINE - 2 + more, Direction::LEVEL);

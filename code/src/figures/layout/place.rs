@@ -3,7 +3,7 @@
 use super::arrows::arrow;
 use super::cuts::separate;
 use super::finish::cuts;
-use super::measure::{Point, overhang, text_width};
+use super::measure::{Letters, Point, overhang, text_width};
 use super::occupancy::Occupancy;
 use super::rows::{Moment, Rows};
 use super::shapes::Frame;
@@ -51,7 +51,7 @@ impl<'a> Placer<'a> {
         placer
     }
 
-    fn new(frame: &'a Frame, rows: &'a Rows, moments: &[Moment]) -> Self {
+    pub(super) fn new(frame: &'a Frame, rows: &'a Rows, moments: &[Moment]) -> Self {
         let flights = frame.story.flights.iter();
         let mut arrows: Vec<_> = flights.filter_map(|flight| arrow(frame, rows, flight)).collect();
         let blocked = |arrow: &Arrow| {
@@ -196,9 +196,14 @@ impl<'a> Placer<'a> {
             let Some(text) = self.frame.arrow_text(arrow.index) else { continue };
             let look = if arrow.quiet || arrow.copy { Look::Quiet } else { Look::Packet };
             if arrow.loops == 0 {
-                self.put(arrow.index, text, look, along(&self.frame.columns, arrow, text));
+                self.put(
+                    arrow.index,
+                    text,
+                    look,
+                    along(&self.frame.columns, arrow, text, Letters::USUAL),
+                );
             } else {
-                self.put(arrow.index, text, look, beside_loop(arrow, text));
+                self.put(arrow.index, text, look, beside_loop(arrow, text, Letters::USUAL));
             }
         }
     }

@@ -131,6 +131,7 @@ pub(super) fn rows(
     moments: &[Moment],
     extra: &[i32],
     overhang: &dyn Fn(usize) -> Option<i32>,
+    sends_below_labels: bool,
 ) -> Rows {
     let (scale, effect) = (Scale::of(story, moments), distance_of_labels(story));
     let (y, breaks, folds, starts) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
@@ -161,7 +162,8 @@ pub(super) fn rows(
             base = y + EFFECT;
         }
         rows.starts.push(y);
-        let end = place_records(story, moment, (y, effect), &mut rows.y, overhang);
+        let end =
+            place_records(story, moment, (y, effect), &mut rows.y, overhang, sends_below_labels);
         free.insert(moment.node, end + APART);
         lowest = lowest.max(y);
         rows.bottom = rows.bottom.max(end);
@@ -222,6 +224,7 @@ fn place_records(
     (start, effect): (i32, i32),
     heights: &mut BTreeMap<usize, i32>,
     overhang: &dyn Fn(usize) -> Option<i32>,
+    sends_below_labels: bool,
 ) -> i32 {
     let (mut y, mut free) = (start, start);
     let mut sends: BTreeMap<NodeId, i32> = BTreeMap::new();
@@ -229,6 +232,9 @@ fn place_records(
         if let What::Send { id, .. } = &story.trace.records[index].what {
             if i > 0 && sends.is_empty() {
                 y += EFFECT;
+            }
+            if sends_below_labels {
+                y = y.max(free - EFFECT);
             }
             y = y.max(sends.get(&id.to).map_or(y, |last| last + LINE));
             // A send has a label beside the lifeline only if it is a named instant.

@@ -30,6 +30,8 @@ pub(super) struct Frame<'a> {
     /// Packets that are drawn faintly, by the record that began them.
     quiet: BTreeSet<usize>,
     moment_of: BTreeMap<usize, usize>,
+    /// Whether a packet leaves below the last line of the label before it, and not beside its first.
+    pub(super) sends_below_labels: bool,
 }
 
 /// Returns the space that the times at the left edge need.
@@ -78,6 +80,7 @@ impl<'a> Frame<'a> {
             arrow_texts,
             quiet,
             moment_of,
+            sends_below_labels: false,
         };
         frame.space([148, 148, 150, 140][frame.nodes().saturating_sub(1).min(3) as usize], ARROW);
         frame
@@ -85,7 +88,8 @@ impl<'a> Frame<'a> {
 
     /// Returns the heights of all records, with space for their labels.
     pub(super) fn rows(&self, moments: &[Moment], extra: &[i32]) -> Rows {
-        rows(self.story, moments, extra, &|index| Some(overhang(&self.side_text(index)?.0)))
+        let overhang = |index| Some(overhang(&self.side_text(index)?.0));
+        rows(self.story, moments, extra, &overhang, self.sends_below_labels)
     }
 
     /// Returns the text beside the lifeline for a record.
@@ -162,6 +166,11 @@ impl<'a> Frame<'a> {
             let more = if from == to { SIDE + 36 } else { bare };
             *gap = (self.arrow_text(flight.began).map_or(0, |it| text_width(it)) + more).max(*gap);
         }
+        self.set_gaps(gaps);
+    }
+
+    /// Sets the space to the left of each lifeline, and to the right of the last one.
+    pub(super) fn set_gaps(&mut self, gaps: Vec<i32>) {
         self.gaps = gaps;
         self.set_columns();
     }

@@ -1,6 +1,6 @@
 //! The places at which the label of an arrow can stand.
 
-use super::measure::{Direction, LINE, Point, Room, overhang, text_width};
+use super::measure::{Direction, LINE, Letters, Point, Room, overhang};
 use super::{Anchor, Arrow, Place};
 
 /// Distance from a lifeline to the text beside it.
@@ -12,8 +12,13 @@ pub(crate) const ARROW: i32 = 52;
 const PLACES: [i32; 15] = [50, 44, 56, 38, 62, 32, 68, 26, 74, 20, 80, 14, 86, 8, 92];
 
 /// Returns all places along an arrow for a label: between two columns, above or below the line.
-pub(crate) fn along(columns: &[i32], arrow: Arrow, text: &str) -> impl Iterator<Item = Place> {
-    let (width, height) = (text_width(text), LINE + overhang(text));
+pub(crate) fn along(
+    columns: &[i32],
+    arrow: Arrow,
+    text: &str,
+    letters: Letters,
+) -> impl Iterator<Item = Place> {
+    let (width, height) = (letters.width(text), LINE + overhang(text));
     let Arrow { from, to, .. } = arrow;
     let along = Direction::between(from, to).reading();
     let between = gaps(columns, arrow).into_iter().map(|gap| (columns[gap], columns[gap + 1]));
@@ -35,10 +40,14 @@ pub(crate) fn along(columns: &[i32], arrow: Arrow, text: &str) -> impl Iterator<
 }
 
 /// Returns all places beside an arrow that loops back to its node.
-pub(crate) fn beside_loop(arrow: Arrow, text: &str) -> impl Iterator<Item = Place> {
+pub(crate) fn beside_loop(
+    arrow: Arrow,
+    text: &str,
+    letters: Letters,
+) -> impl Iterator<Item = Place> {
     PLACES.into_iter().map(move |place| {
         let y = arrow.from.y + (arrow.to.y - arrow.from.y) * place / 100;
-        Place::beside(Point::at(arrow.from.x + arrow.loops * (SIDE + 6), y), text, arrow.loops)
+        letters.beside(Point::at(arrow.from.x + arrow.loops * (SIDE + 6), y), text, arrow.loops)
     })
 }
 

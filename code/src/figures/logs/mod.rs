@@ -2,6 +2,11 @@
 //!
 //! The logs come from the observable facts about the nodes at one moment of a run.
 
+mod culprits;
+
+#[doc(hidden)]
+pub use culprits::{Culprits, within};
+
 use super::board::canvas::{Canvas, GOOD, INK};
 use super::drawing::{escape, identifier};
 use super::figure::framed;
@@ -194,9 +199,23 @@ fn describe(logs: &[Log]) -> String {
 
 /// Draws the entries with these indexes, and returns the size of the picture.
 fn grid(logs: &[Log], left: i32, indexes: Range<usize>) -> (Canvas, (i32, i32)) {
-    let mut canvas = Canvas::default();
+    grid_of_cells(logs, left, indexes, least_cell(logs))
+}
+
+/// Returns the width of a box that has room for every entry.
+fn least_cell(logs: &[Log]) -> i32 {
     let messages = logs.iter().flat_map(|log| &log.entries).map(|(msg, _)| text_width(msg));
-    let width = LEAST.max(messages.max().unwrap_or(0) + 12);
+    LEAST.max(messages.max().unwrap_or(0) + 12)
+}
+
+/// Like [`grid`], with boxes of this width.
+fn grid_of_cells(
+    logs: &[Log],
+    left: i32,
+    indexes: Range<usize>,
+    width: i32,
+) -> (Canvas, (i32, i32)) {
+    let mut canvas = Canvas::default();
     let edge = |index: usize| left + width * (index - indexes.start) as i32;
     for index in indexes.clone() {
         canvas.text((edge(index) + width / 2, HEAD - 6), "run-time", &index.to_string());

@@ -3,7 +3,7 @@
 use super::draft::{BEHIND_LOOP, LOOP, SketchDraft, name_width, narrow, stamp_width, width_beside};
 use super::{Cut, Event, Kind, Message};
 use crate::layout::cuts::separate;
-use crate::layout::measure::{LINE, Point};
+use crate::layout::measure::{LINE, Letters, Point};
 use crate::layout::occupancy::Occupancy;
 use crate::layout::settle::Attempt;
 use crate::layout::spots::{along, beside_loop};
@@ -143,10 +143,12 @@ impl Placer<'_> {
     fn label_arrow(&mut self, arrow: Arrow, text: &str) {
         let places: Vec<Place> = match arrow.loops {
             _ if text.is_empty() => return,
-            0 => along(&self.columns, arrow, text).collect(),
+            0 => along(&self.columns, arrow, text, Letters::USUAL).collect(),
             side => {
                 let first = Point::at(arrow.from.x + side * BEHIND_LOOP, arrow.from.y + LOOP / 2);
-                once(Place::beside(first, text, side)).chain(beside_loop(arrow, text)).collect()
+                once(Place::beside(first, text, side))
+                    .chain(beside_loop(arrow, text, Letters::USUAL))
+                    .collect()
             }
         };
         if let Some(place) = self.best(arrow.index, places) {

@@ -39,26 +39,9 @@ pub struct Live {
 
 /// Returns the run as an SVG element, with the data for changing and explaining it.
 pub fn live(prefix: &str, trace: &Trace<Text>, style: &Style) -> Live {
-    laid_out(prefix, trace, style, &|story| Layout::of_story(story, style))
-}
-
-/// Like [`live`], but breaks labels into lines to come as near to this width as it can.
-#[cfg(feature = "pages")]
-#[doc(hidden)]
-pub fn live_within(prefix: &str, trace: &Trace<Text>, style: &Style, width: i32) -> Live {
-    let widths = [width, width * 5 / 4, width * 8 / 5];
-    laid_out(prefix, trace, style, &|story| super::layout::fit::first_of(story, style, &widths))
-}
-
-fn laid_out(
-    prefix: &str,
-    trace: &Trace<Text>,
-    style: &Style,
-    lay_out: &dyn Fn(&Story) -> Layout,
-) -> Live {
     let story = Story::drawn(trace, style);
     let teller = Narrator::of(&story, style);
-    let layout = lay_out(&story);
+    let layout = Layout::of_story(&story, style);
     let svg = draw(prefix, &teller, &layout, "", Medium::Lab);
     Live { svg, heights: layout.heights(trace), words: teller.sentences() }
 }
