@@ -103,3 +103,15 @@ function milliseconds(nanoseconds) {
     const ms = nanoseconds / 1e6;
     return `${ms < 100 ? Math.round(ms * 10) / 10 : Math.round(ms)} ms`;
 }
+
+/**
+ * Rewrites times of 100 s and more, which an outage can bring about: "7331110 ms" becomes "2 h 2 min 11.11 s".
+ * @param {string} text
+ */
+function labReadableTimes(text) {
+    return text.replace(/(?<![\d.,])(\d{6,}(?:\.\d+)?) ms\b/g, (_, number) => {
+        const ms = Math.round(Number(number));
+        const [hours, minutes] = [Math.floor(ms / 3_600_000), Math.floor(ms / 60_000) % 60];
+        return `${hours > 0 ? `${hours} h ` : ""}${minutes} min ${(ms % 60_000) / 1000} s`;
+    });
+}

@@ -22,20 +22,25 @@ class LabGuess {
         return next && button(`Use ${next} messages`, () => this.lab.do({ Parameter: ["messages", Number(next)] }), { "data-key": "another" });
     }
 
+    /** @param {View} view @param {number} [width] that of the picture's box @returns {Prediction | null} */
+    predict({ state }, width) {
+        return this.lab.engine.ask({ Predict: { state, prefix: this.lab.prefix, width } });
+    }
+
     /** @param {View} view @returns {(Node | string)[]} */
     tools(view) {
         const { lab } = this;
         if (view.address !== this.about) {
             this.about = view.address;
             this.guess = [];
-            this.prediction = lab.engine.ask({ Predict: { state: view.state, prefix: lab.prefix } });
+            this.prediction = this.predict(view);
         }
         const another = button("Another run", () => lab.do({ Seed: Math.floor(Math.random() * 1e6) }), { "data-key": "another" });
         // With a single possible answer there is no question.
         if (!this.prediction || this.prediction.choices.length < 2) return ["There is nothing to predict in this run.", this.busier(view) ?? another];
-        const { choices, answer, picture } = this.prediction;
+        const { choices, answer } = this.prediction;
         const done = this.guess.length >= answer.length;
-        lab.cover(done ? null : picture);
+        lab.cover(done ? null : () => /** @type {Prediction} */ (this.predict(view, lab.picture.width())).picture);
         const right = this.guess.join() === answer.join();
         const pick = (/** @type {string} */ choice) => () => {
             this.guess.push(choice);

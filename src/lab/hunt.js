@@ -56,7 +56,7 @@ class LabHunt {
         const { lab } = this;
         // The reader may have gone on to another bug or mode.
         if (lab.mode !== "break" || state.run.subject !== lab.view.state.run.subject) return;
-        if (lab.change({ Show: { state, prefix: lab.prefix } })) lab.playToViolation();
+        if (lab.change({ Show: { state } })) lab.playToViolation();
     }
 
     /** @param {string} news */

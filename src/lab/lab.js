@@ -25,7 +25,7 @@ class Lab {
         /** Whether an address can lead to this lab. That of a reader's edit is gone after a reload. */
         this.hasAddress = !("transient" in root.dataset);
         this.prefix = `${root.id}-run`;
-        const opened = engine.ask({ Open: { lab: this.name, address, prefix: this.prefix } });
+        const opened = engine.ask({ Open: { lab: this.name, address } });
         /** @type {About} */
         this.about = opened.lab;
         /** @type {View} */
@@ -43,6 +43,7 @@ class Lab {
         this.proof = "";
         this.picture = new LabPicture({
             choose: (record) => this.inspect(record, true),
+            redraw: () => this.redraw(),
             arrive: (record, at) => this.do({ Arrive: [record, at] }, "on"),
             take: (packet) => this.hands.choose({ packet }, this.picture.box),
             strike: (thing, at) => {
@@ -50,7 +51,7 @@ class Lab {
                 this.hands.choose(thing, this.picture.box);
             },
         });
-        this.diagram = make("figure", { class: "run lab-diagram" }, this.picture.box, this.picture.further);
+        this.diagram = new LabDiagram(this);
         this.message = make("p", { class: "lab-message", role: "alert" });
         this.pictures = make("div", { class: "lab-pictures" });
         this.sentence = make("p", { class: "lab-says", role: "status" });
@@ -87,7 +88,7 @@ class Lab {
             challenges.outcome, verdicts.harm, this.message, this.fields.element, make("p", { class: "lab-departure" }, this.topic?.departure));
         fill(this.more,
             make("div", { class: "lab-foot" }, this.modes.row, button("Start again", () => this.startAgain(), { "data-key": "again" })),
-            rest, time.steps, this.diagram, hands.eventRow, hands.packets, layers, verdicts.status, verdicts.list, detail, challenges.list, share);
+            rest, time.steps, this.diagram.element, hands.eventRow, hands.packets, layers, verdicts.status, verdicts.list, verdicts.table, detail, challenges.list, share);
         fill(root, this.screen, this.more, hands.menu.element);
         root.classList.add("lab-live");
         new ResizeObserver(() => {
@@ -105,7 +106,7 @@ class Lab {
 
     /** Lets the lab move when the reader arrives, or else shows its point. @param {boolean} isShared */
     open(isShared) {
-        const { topic, time, prefix } = this;
+        const { topic, time } = this;
         if (!isShared && topic?.story) {
             this.mode = "story";
             this.story.open();
@@ -113,8 +114,8 @@ class Lab {
             return;
         }
         const [{ state }, own] = [this.view, !isShared && topic?.runs?.[this.about.subject]];
-        if (own) this.ask({ Show: { state: { ...state, run: { ...state.run, ...own } }, prefix } });
-        for (const action of (!isShared && topic?.opening) || []) this.ask({ Do: { state: this.view.state, action, prefix } });
+        if (own) this.ask({ Show: { state: { ...state, run: { ...state.run, ...own } } } });
+        for (const action of (!isShared && topic?.opening) || []) this.ask({ Do: { state: this.view.state, action } });
         if (own || (!isShared && topic?.opening)) this.challenges.inherit();
         // An owner's page is about the diagram, and a builder needs all the tools.
         if (!topic) this.unfold(true);
@@ -149,7 +150,7 @@ class Lab {
         if (this.mode === "story") this.story.handOver();
         const keys = this.root.contains(document.activeElement);
         const { state } = this.view;
-        const done = this.change({ Do: { state, action, prefix: this.prefix } });
+        const done = this.change({ Do: { state, action } });
         if (done) this.resume(cursor);
         if (keys) this.keepFocus();
         return done;
@@ -234,7 +235,7 @@ class Lab {
         if (!state || now === undefined) return;
         this.mode = this.mode === "predict" ? "predict" : this.modes.of(state);
         this.time.pause();
-        this.ask({ Show: { state, prefix: this.prefix } });
+        this.ask({ Show: { state } });
         this.time.now = now;
         this.resume("keep");
         this.link();
@@ -253,7 +254,7 @@ class Lab {
     /** Fetches the part of the run around this time. @param {number} time */
     reach(time) {
         const { state } = this.view;
-        if (!this.ask({ Do: { state, action: { Reach: Math.round(time) }, prefix: this.prefix } })) this.time.pause();
+        if (!this.ask({ Do: { state, action: { Reach: Math.round(time) } } })) this.time.pause();
     }
 
     /** @param {unknown} question */
@@ -309,7 +310,7 @@ class Lab {
         if (!this.isUnfolded()) return;
         this.picture.curtain(time.isOver() ? Infinity : time.now);
         this.hands.show();
-        const [violation, met] = [this.verdicts.violation(), this.challenges.record()];
+        const [violation, met] = [this.verdicts.violation(this.diagram.drawnSide), this.challenges.record()];
         const proof = JSON.stringify([violation?.name, met]);
         if (proof === this.proof) return;
         this.proof = proof;
@@ -357,8 +358,8 @@ class Lab {
                 time.pause();
                 hands.choose(null);
                 if (record >= time.shown) time.stand(view.times[record]);
-                const says = view.picture.words.find(([index]) => index === record)?.[1];
-                fill(time.told, says && `${says}. `, make("span", { class: "lab-key-past" }, "Its past"), ", ",
+                const says = view.transcript.words.find(([index]) => index === record)?.[1];
+                fill(time.told, says && `${this.diagram.inItsRun(record, says)}. `, make("span", { class: "lab-key-past" }, "Its past"), ", ",
                     make("span", { class: "lab-key-future" }, "its future"), "; the pale events are concurrent with it.");
             }
             hands.showEvent(record, detail);
@@ -422,15 +423,28 @@ class Lab {
         return name !== subject ? (rivals.find(([rival]) => rival === name)?.[1] ?? name) : this.subjects().some(bugOf) ? "Without the bug" : title;
     }
 
-    /** Hides the run behind another diagram; `null` ends the hiding. A diagram is drawn only where it can be seen. @param {Picture | null} picture */
-    cover(picture) {
-        const neighbour = picture ? this.pictures : this.time.steps;
-        if (neighbour.nextSibling !== this.diagram) neighbour.after(this.diagram);
-        this.root.classList.toggle("lab-covered", picture !== null);
-        if (!picture && !this.isUnfolded()) return;
+    /** Hides the run behind the diagram of *Predict*; `null` ends the hiding. A diagram is drawn only where it can be seen. @param {(() => Picture) | null} question */
+    cover(question) {
+        const [neighbour, { element }] = [question ? this.pictures : this.time.steps, this.diagram];
+        if (neighbour.nextSibling !== element) neighbour.after(element);
+        this.root.classList.toggle("lab-covered", question !== null);
+        this.diagram.question = question;
+        if (question || this.isUnfolded()) this.drawDiagram();
+    }
+
+    drawDiagram() {
         this.proof = "";
-        this.picture.show({ ...this.view, picture: picture ?? this.view.picture });
-        this.picture.title(this.subjects().map((name) => this.nameOf(name)));
+        try {
+            this.diagram.draw();
+        } catch (error) {
+            this.say(String(error));
+        }
+    }
+
+    /** Draws the diagram again, for another width or for the other of two runs. */
+    redraw() {
+        this.drawDiagram();
+        this.showMoment();
     }
 
     /** Draws the same run again, for another mode. */

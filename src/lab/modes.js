@@ -54,7 +54,7 @@ class LabModes {
         if (globalThis.labKnown && lab.about.twins.length > 0) return;
         lab.say("Loading the bugs …");
         [lab.engine] = await Promise.all([labEngine(`${lab.root.dataset.chapter}-zoo`), labScript("generated/known.js")]);
-        lab.about = { ...lab.engine.ask({ Open: { lab: lab.name, address: null, prefix: lab.prefix } }).lab, goals: lab.about.goals };
+        lab.about = { ...lab.engine.ask({ Open: { lab: lab.name, address: null } }).lab, goals: lab.about.goals };
         lab.say("");
     }
 
@@ -101,7 +101,7 @@ class LabModes {
         const { lab } = this;
         const own = lab.view.state;
         const state = { lab: lab.name, run: this.runOf(bug), beside: lab.mode === "compare" ? lab.about.subject : undefined };
-        if (!lab.change({ Show: { state, prefix: lab.prefix } })) return;
+        if (!lab.change({ Show: { state } })) return;
         if (own.run.subject === lab.about.subject) this.setAside ??= own;
         lab.playToViolation();
     }
@@ -110,7 +110,7 @@ class LabModes {
     adapt(mode) {
         const { lab } = this;
         if (this.setAside && mode !== "hand") {
-            lab.change({ Show: { state: this.setAside, prefix: lab.prefix } });
+            lab.change({ Show: { state: this.setAside } });
             this.setAside = null;
         }
         const { about: { rivals, subject }, view: { state: { hand, beside, run } }, time } = lab;

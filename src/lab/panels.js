@@ -138,9 +138,9 @@ class LabPanels {
     /** Renders a node's state with its changes marked. @param {Detail["lines"]} lines */
     state(lines) {
         const marks = { same: " ", gone: "−", new: "+" };
-        const { topic, view: { nodes, picture } } = this.lab;
+        const { topic, view: { nodes, transcript } } = this.lab;
         // Letters that the labels have kept are an owner's data.
-        const renames = !topic && !picture.words.some(([, says]) => /\b[A-Z]\b/.test(says));
+        const renames = !topic && !transcript.words.some(([, says]) => /\b[A-Z]\b/.test(says));
         // A node prints as a letter. Strings and characters are matched first, so that they stay as they are.
         const named = (/** @type {string} */ text) => text.replace(/"(?:\\.|[^"\\])*"|'\\?.'|[\p{L}\p{N}_]+/gu,
             (word) => (renames && /^[A-Z]$/.test(word) && nodes[word.charCodeAt(0) - 65]?.name) || word);
@@ -223,7 +223,7 @@ class LabFields {
             const question = { Look: { state: view.state, record: event.record } };
             /** @type {Detail} */
             const { lines } = await ("askBeside" in engine ? engine.askBeside(question) : engine.ask(question));
-            const says = view.picture.words.find(([record]) => record === event.record)?.[1];
+            const says = view.transcript.words.find(([record]) => record === event.record)?.[1];
             // Of a start, the engine knows only the state after it.
             const hidden = event.kind === "Start" ? "gone" : "new";
             if (last && last.kind !== "Start") this.draw(`State of ${name}`, lines, `Last event at ${says ?? milliseconds(event.at)}`);

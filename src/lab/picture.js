@@ -2,15 +2,13 @@
 // The picture of a run: which event is chosen, and arrows that can be dragged.
 
 /**
- * @typedef {object} Hands callbacks for the reader's actions on the picture; a recorded run has only `choose`
+ * @typedef {object} Hands callbacks for the reader's actions on the picture; a recorded run has only the first two
  * @property {(record: number) => void} choose
+ * @property {() => void} redraw the box has another width now
  * @property {(record: number, at: number) => void} [arrive] a packet is to arrive at another time
  * @property {(record: number) => void} [take] a packet that is still in flight was chosen
  * @property {(thing: Thing, at: number) => void} [strike] a node or a link was chosen at that time
  */
-
-/** The maximum width cropped from the time column at the left of a picture on a phone. */
-const LAB_TIMES = 42;
 
 class LabPicture {
     /** @param {Hands} hands */
@@ -43,12 +41,17 @@ class LabPicture {
         this.marked = false;
         this.proven = false;
         /** The visible area of the picture. */
-        this.seen = { top: 0, width: Infinity, height: Infinity };
+        this.seen = { top: 0, height: Infinity };
+        /** The width that the box had when the picture was asked for. */
+        this.laidOutFor = 0;
         this.box.addEventListener("scroll", () => {
             this.seen.top = this.box.scrollTop;
             this.offer();
         });
-        new ResizeObserver(([{ contentRect: { width, height } }]) => Object.assign(this.seen, { width, height })).observe(this.box);
+        new ResizeObserver(([{ contentRect: { height } }]) => {
+            this.seen.height = height;
+            requestAnimationFrame(() => this.drawn && ![0, this.laidOutFor].includes(this.box.clientWidth) && this.hands.redraw());
+        }).observe(this.box);
         /** The veil over the events that have not happened yet, and its height in the picture. */
         this.veil = draw("rect", { class: "lab-curtain", x: -2, width: 9999, height: 99999 });
         this.veiled = -1;
@@ -56,24 +59,15 @@ class LabPicture {
         this.words = new Map();
     }
 
-    /** @param {Pick<View, "picture" | "pending" | "stages"> & { state: Pick<State, "everything"> }} view */
-    show({ picture, pending, stages, state }) {
-        const whole = Number(/ width="(\d+)"/.exec(picture.svg)?.[1]);
-        // A phone has no room for the time column; the events' descriptions include the times.
-        const [isNarrow, isReport] = [matchMedia("(max-width: 30rem)").matches, Boolean(this.box.closest(".lab-report"))];
-        const phone = isNarrow && !isReport;
-        const beside = (/** @type {string} */ side) => [...picture.svg.matchAll(/<text class="(?!run-time)\S+ (run-\w+)"[^>]* x="(\d+)"[^>]*>([^<]*)/g)]
-            .filter(([, way]) => way === side).map(([, , x, text]) => [Number(x), 10 * text.length]);
-        const starts = beside("run-end").map(([x, long]) => x - long);
-        const left = phone && picture.svg.includes("run-time run-end") ? Math.min(LAB_TIMES, ...starts) : 0;
-        // Letters are larger on a phone, so notes at the right need more width.
-        const width = (phone ? Math.max(whole, ...beside("run-start").map(([x, long]) => x + long)) : whole) - left;
-        // As on the stage, housekeeping packets show their labels only on hover.
-        const svg = state.everything ? picture.svg : picture.svg.replace(/<text class="run-packet run-faint".*\n/g, "");
-        const [near, far] = this.divide(svg, width);
+    /** Returns the width for which the engine is to lay out the picture. */
+    width() {
+        return (this.laidOutFor = this.box.clientWidth);
+    }
+
+    /** @param {Picture} picture @param {Pick<View, "pending" | "stages">} view */
+    show(picture, { pending, stages }) {
+        const [near, far] = this.divide(picture.svg);
         const drawn = labSvg(near);
-        drawn.setAttribute("width", String(width));
-        drawn.setAttribute("viewBox", `${left} 0 ${width} ${drawn.getAttribute("height")}`);
         this.far = far;
         this.heights = picture.heights;
         this.words = new Map(picture.words);
@@ -81,15 +75,9 @@ class LabPicture {
         this.marked = this.proven = false;
         this.box.classList.remove("lab-past");
         this.equip = () => {
-            this.prepare(drawn);
             if (this.hands.strike && stages.length === 1) this.bands(drawn);
             if (this.hands.arrive && pending.length === 0 && !labDragged() && !this.box.closest(".lab-covered")) this.invite(drawn);
         };
-        // The picture shrinks to fit its box as long as its text stays readable. On a phone, letters are about ten pixels high.
-        const letters = isReport ? 13 : Math.min(18, Math.max(13, 10 / Math.max(350 / width, 0.49)));
-        // A report shows all nodes wherever there is room, and on a phone it scrolls rather than shrink its labels.
-        const least = isReport ? (isNarrow ? 0.85 : 0) : phone ? 0.49 : 0.66;
-        drawn.setAttribute("style", `width: min(${width}px, max(100%, ${least * width}px)); --lab-text: ${letters}px`);
         fill(this.box, this.namesOf(drawn), drawn);
         drawn.append(this.veil);
         this.veiled = -1;
@@ -105,14 +93,13 @@ class LabPicture {
     /**
      * Splits an SVG text into the visible part and the parts below it, each with its index. The parts below make up most of a
      * picture and of its rendering time.
-     * @param {string} svg @param {number} width @returns {[string, [number, string][]]}
+     * @param {string} svg @returns {[string, [number, string][]]}
      */
-    divide(svg, width) {
-        const { top, width: room, height } = this.seen;
-        const end = (top + height) / Math.min(1, room / width) + 20;
+    divide(svg) {
+        const end = this.seen.top + this.seen.height + 20;
         const parts = svg.match(/<g [^]*?<\/g>\n|.+\n/g) ?? [];
         this.ends = new Map([...svg.matchAll(/<g [^>]*data-index="(\d+)" data-end="(\d+)"/g)].map(([, record, end]) => [record, end]));
-        const isNear = parts.map((part) => !(labTop(part) > end));
+        const isNear = parts.map((part) => !(labTop(part) > end) || part.includes('class="run-name'));
         // The first part is the `<svg>` tag itself.
         const far = parts.flatMap((part, place) => (isNear[place] ? [] : [/** @type {[number, string]} */ ([place - 1, part])]));
         return [parts.filter((_, place) => isNear[place]).join(""), far];
@@ -147,9 +134,8 @@ class LabPicture {
         this.veiled = y;
         this.veil.setAttribute("y", String(y));
         if (box.closest(".lab-covered") || seen.height === Infinity) return;
-        const edge = y * Math.min(1, seen.width / Number(drawn?.getAttribute("width")));
-        if (edge > seen.top + 30 && edge < seen.top + 0.8 * seen.height) return;
-        const top = Math.max(0, edge - 0.8 * seen.height);
+        if (y > seen.top + 30 && y < seen.top + 0.8 * seen.height) return;
+        const top = Math.max(0, y - 0.8 * seen.height);
         if (top > seen.top + 0.1 * seen.height) this.finish();
         if (top !== seen.top) box.scrollTop = top;
     }
@@ -179,8 +165,14 @@ class LabPicture {
     finish() {
         const { drawn, equip, far } = this;
         this.equip = undefined;
-        equip?.();
-        if (!drawn || far.length === 0) return;
+        if (!drawn || !equip) return;
+        this.prepare(drawn);
+        if (far.length > 0) this.insert(drawn, far);
+        equip();
+    }
+
+    /** @param {Element} drawn @param {[number, string][]} far */
+    insert(drawn, far) {
         this.far = [];
         const late = labSvg(`<svg>${far.map(([, part]) => part).join("")}</svg>`);
         this.prepare(late);
@@ -218,7 +210,8 @@ class LabPicture {
             return [Number(start[1]), Number(start[2]), ...tip, Number(arrow.getAttribute("data-index"))];
         });
         const texts = [...drawn.querySelectorAll("text")].map(labRoom);
-        const free = ways.find(([from, , x, y]) => from < x && ways.every(([left, top]) => left !== x || top < y || top > y + 40)
+        const lines = [...drawn.querySelectorAll(".run-way, .run-cut")].map((line) => line.getAttribute("d") ?? "");
+        const free = ways.find(([from, , x, y]) => from < x - 100 && !lines.some((line) => labCrosses(line, [x - 90, x - 8, y + 6, y + 24]))
             && texts.every(([left, right, top, bottom]) => right < x - 90 || left > x - 8 || bottom < y + 4 || top > y + 24));
         if (!free) return;
         const [, , x, y, record] = free;
@@ -233,8 +226,7 @@ class LabPicture {
         const head = /** @type {Element} */ (drawn.cloneNode());
         const names = [...drawn.querySelectorAll(".run-name")].map((name) => name.cloneNode(true));
         for (const name of ["role", "aria-labelledby"]) head.removeAttribute(name);
-        const [left] = (drawn.getAttribute("viewBox") ?? "").split(" ");
-        for (const [name, value] of Object.entries({ width, height, viewBox: `${left} 0 ${width} ${height}` })) head.setAttribute(name, value);
+        for (const [name, value] of Object.entries({ width, height, viewBox: `0 0 ${width} ${height}` })) head.setAttribute(name, value);
         head.append(...names);
         return make("div", { class: "lab-names", "aria-hidden": "true" }, head);
     }
@@ -404,17 +396,7 @@ class LabPicture {
         note.style.top = `${above - box.top + this.box.scrollTop}px`;
         this.box.append(note);
         this.reveal(last);
-        if (this.box.closest(".lab-report")) this.centre(parts.filter((part) => part.matches(".lab-proof")), note);
         this.box.scrollTop += Math.max(0, note.getBoundingClientRect().bottom + 4 - this.box.getBoundingClientRect().bottom);
-    }
-
-    /** On a phone, a report is wider than its box. Scrolls sideways to these parts, and takes the note along. @param {Element[]} parts @param {HTMLElement} note */
-    centre(parts, note) {
-        const [frame, places] = [this.box.getBoundingClientRect(), parts.map((part) => part.getBoundingClientRect())];
-        if (places.length === 0) return;
-        const [left, right] = [Math.min(...places.map(({ left }) => left)), Math.max(...places.map(({ right }) => right))];
-        this.box.scrollLeft += (left + right - frame.left - frame.right) / 2;
-        note.style.translate = `${this.box.scrollLeft}px`;
     }
 
     /** Returns the last record that a part of the picture stands for. @param {Element} part */
@@ -443,6 +425,16 @@ function labRoom(text) {
     const [x, y] = ["x", "y"].map((name) => Number(text.getAttribute(name)));
     const middle = x + (text.matches(".run-start") ? half : text.matches(".run-end") ? -half : 0);
     return [middle - half, middle + half, y - 12, y + 4];
+}
+
+/** Returns whether a straight path runs through these bounds (left, right, top, bottom). @param {string} path @param {number[]} bounds */
+function labCrosses(path, [left, right, top, bottom]) {
+    const numbers = (path.match(/-?[\d.]+/g) ?? []).map(Number);
+    const [x0, y0, y1] = [numbers[0], numbers[1], numbers[numbers.length - 1]];
+    const x1 = path.includes("V") ? x0 : numbers[numbers.length - 2];
+    const [from, to] = [Math.max(left, Math.min(x0, x1)), Math.min(right, Math.max(x0, x1))];
+    const heights = x0 === x1 ? [y0, y1] : [from, to].map((x) => y0 + ((y1 - y0) * (x - x0)) / (x1 - x0));
+    return from <= to && Math.min(...heights) <= bottom && Math.max(...heights) >= top;
 }
 
 /** Returns whether the reader has ever dragged an arrow in this browser. @param {boolean} [now] whether to record a drag */

@@ -14,7 +14,7 @@ class ProgramEngine {
         const note = make("p", { role: "status" }, "This picture becomes a live lab when its program has started …");
         box.append(note);
         try {
-            await engine.askBeside({ Open: { lab: box.dataset.lab, address: null, prefix: box.id } });
+            await engine.askBeside({ Open: { lab: box.dataset.lab, address: null } });
             note.remove();
             return engine;
         } catch (error) {

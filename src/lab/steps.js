@@ -68,23 +68,24 @@ class LabTime {
 
     /** Returns whether the last event in the picture has been shown. Records that the picture leaves out may follow it. */
     isAtLastEvent() {
-        const { goes_on: goesOn, picture: { words } } = this.lab.view;
+        const { goes_on: goesOn, transcript: { words } } = this.lab.view;
         return !goesOn && this.slider.valueAsNumber >= words.length;
     }
 
     /** Shows a moment in all views. @param {number} time @param {number} [bound] no record from this one on is shown */
     stand(time, bound = Infinity) {
         const { lab, slider } = this;
-        const { times, picture: { words } } = lab.view;
+        const { times, transcript: { words } } = lab.view;
         this.now = time;
         this.shown = Math.min(bound, labCount(times, time));
         const place = words.findLastIndex(([record]) => record < this.shown) + 1;
         const last = words[place - 1]?.[1] ?? "Nothing has happened yet.";
         // The sentence about a repetition has no time, and means nothing alone.
-        const says = place > 1 && !/^\d/.test(last) ? `${words[place - 2][1]}; ${last}` : last;
+        const whole = place > 1 && !/^\d/.test(last) ? `${words[place - 2][1]}; ${last}` : last;
+        const says = place > 0 ? lab.diagram.inItsRun(words[place - 1][0], whole) : whole;
         // A counterexample ends at its violation.
         const stop = lab.mode === "story" ? Infinity : lab.stop();
-        const most = String(Math.max(place, labCount(lab.view.picture.times, stop)));
+        const most = String(Math.max(place, labCount(lab.view.transcript.times, stop)));
         if (slider.max !== most) slider.max = most;
         if (slider.valueAsNumber !== place) slider.value = String(place);
         if (this.told.textContent !== says) {
@@ -161,7 +162,7 @@ class LabTime {
     /** Stands at a slider position, which is a number of sentences, and shows the details of the last one. @param {number} place */
     go(place) {
         const { lab } = this;
-        const { words, times } = lab.view.picture;
+        const { words, times } = lab.view.transcript;
         this.pause();
         lab.hands.choose(null);
         this.stand(Math.max(times[place - 1] ?? 0, lab.view.begins), words[place]?.[0]);
@@ -173,7 +174,7 @@ class LabTime {
     /** Moves by one sentence, into the next or the previous part of a long run if need be. @param {number} by */
     step(by) {
         const { lab, slider, now, shown } = this;
-        const { begins, goes_on: goesOn, picture: { times } } = lab.view;
+        const { begins, goes_on: goesOn, transcript: { times } } = lab.view;
         const place = slider.valueAsNumber + by;
         if (place > times.length && goesOn) {
             lab.reach(this.end());
@@ -184,7 +185,7 @@ class LabTime {
         } else if (place < 0 || place > times.length) {
             return this.stand(now, shown);
         }
-        this.go(Math.min(slider.valueAsNumber + by, lab.view.picture.times.length));
+        this.go(Math.min(slider.valueAsNumber + by, lab.view.transcript.times.length));
     }
 
     playOrReplay() {

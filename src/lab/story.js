@@ -20,7 +20,7 @@ class LabStory {
     /** Shows the story's run, before its first step. */
     open() {
         const { lab } = this;
-        lab.ask({ Show: { state: lab.topic?.story?.state, prefix: lab.prefix } });
+        lab.ask({ Show: { state: lab.topic?.story?.state } });
         this.turnTo(0);
     }
 
@@ -50,7 +50,7 @@ class LabStory {
         const { lab } = this;
         const { view: { state }, time: { now } } = lab;
         lab.mode = "play";
-        lab.ask({ Show: { state: { ...state, now, interventions: state.interventions?.filter(([at]) => at <= now) }, prefix: lab.prefix } });
+        lab.ask({ Show: { state: { ...state, now, interventions: state.interventions?.filter(([at]) => at <= now) } } });
         lab.challenges.inherit();
         lab.time.stand(now);
     }

@@ -82,7 +82,7 @@ class FreshCluster {
 
     /** Returns the state of a node. Its log is given by the terms of its entries. @param {string} name */
     state(name) {
-        const [record] = this.run.view.picture.words.findLast(([, says]) => says.includes(`: ${name} `) || says.endsWith(` at ${name}`)) ?? [0];
+        const [record] = this.run.view.transcript.words.findLast(([, says]) => says.includes(`: ${name} `) || says.endsWith(` at ${name}`)) ?? [0];
         const text = freshState(this.run.look(record));
         const numbers = (/** @type {RegExp} */ pattern) => [...text.matchAll(pattern)].map(([, number]) => Number(number));
         return {

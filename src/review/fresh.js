@@ -35,7 +35,7 @@ class FreshRun {
     constructor(engine, lab, seed, parameters) {
         this.engine = engine;
         /** @type {View} */
-        this.view = engine.ask({ Open: { lab, address: null, prefix: "review" } }).view;
+        this.view = engine.ask({ Open: { lab, address: null } }).view;
         this.do("Drill");
         for (const parameter of Object.entries(parameters)) this.do({ Parameter: parameter });
         this.do({ Seed: seed });
@@ -48,12 +48,17 @@ class FreshRun {
 
     /** Returns the view after applying an action to a state. @param {State} state @param {unknown} action @returns {View} */
     after(state, action) {
-        return this.engine.ask({ Do: { state, action, prefix: "review" } });
+        return this.engine.ask({ Do: { state, action } });
     }
 
     /** Returns a node's state after an event, line by line. @param {number} record @returns {Detail} */
     look(record) {
         return this.engine.ask({ Look: { state: this.view.state, record } });
+    }
+
+    /** Draws the run with all its labels, on which the questions depend. @returns {Picture} */
+    picture() {
+        return this.engine.ask({ Picture: { state: this.view.state, prefix: "review" } });
     }
 
     /** @returns {Prediction | null} */
@@ -119,12 +124,12 @@ function freshState({ lines }) {
  */
 
 /** Returns the events of a run, with the timestamps that a Lamport clock and a vector clock give them. @param {View} view @returns {Stamped[]} */
-function freshStamps({ nodes, picture }) {
+function freshStamps({ nodes, transcript }) {
     /** @type {Stamped[]} */
     const events = [];
     /** The send event of each packet. @type {Map<string, Stamped>} */
     const sent = new Map();
-    for (const [record, says] of picture.words) {
+    for (const [record, says] of transcript.words) {
         const [, when, node, what, message, other] = /^(.*): (\w) (sends|receives) (\w+) (?:to|from) (\w)/.exec(says) ?? [];
         if (!when) continue;
         const event = `${when}: ${node} ${what} ${message}`;
@@ -154,7 +159,7 @@ function freshLamport(engine, seed) {
     return {
         question: `Every node has a Lamport clock, initially 0. What is the timestamp of the circled event, in which ${node} receives ${message} at ${when}?`,
         note: FRESH_EVENTS,
-        shows: [freshPicture(run.view.picture, "The run", record)],
+        shows: [freshPicture(run.picture(), "The run", record)],
         kind: "one",
         // The position of the correct choice varies with the seed.
         choices: [0, 1, 2, 3, 4].map((by) => String(Math.max(1, lamport - (seed % 5)) + by)),
@@ -195,7 +200,7 @@ function freshVectors(engine, seed) {
     return {
         question: `Which of the events below happened before the circled event, “${target.says}”, in the sense of the happens-before relation?`,
         note: `${FRESH_EVENTS} Each event that you select gets a dashed circle.`,
-        shows: [freshPicture(run.view.picture, "The run", target.record, chosen)],
+        shows: [freshPicture(run.picture(), "The run", target.record, chosen)],
         kind: "some",
         choices: chosen.map(({ says }) => says),
         answer: before.map(({ says }) => says),
@@ -216,7 +221,7 @@ function freshVectorTimestamp(engine, seed) {
     return {
         question: `Every node has a vector clock with entries for A, B and C, all initially 0. What is the timestamp of the circled event, in which ${node} receives ${message} at ${when}?`,
         note: FRESH_EVENTS,
-        shows: [freshPicture(run.view.picture, "The run", record)],
+        shows: [freshPicture(run.picture(), "The run", record)],
         kind: "one",
         choices: freshVectorChoices(vector, seed),
         answer: [freshVector(vector)],
@@ -248,7 +253,7 @@ function freshDelivered(engine, seed) {
         kind: "some",
         choices,
         answer: has,
-        proof: [make("p", {}, `${name} is still holding ${new Intl.ListFormat("en-GB").format(waits)} in its buffer, because it delivers a message only after all those that A sent before it.`), freshPicture(run.view.picture, "The whole run")],
+        proof: [make("p", {}, `${name} is still holding ${new Intl.ListFormat("en-GB").format(waits)} in its buffer, because it delivers a message only after all those that A sent before it.`), freshPicture(run.picture(), "The whole run")],
         address: run.view.address,
     };
 }
@@ -264,7 +269,7 @@ function freshCausalOrder(engine, seed) {
         kind: "order",
         choices: prediction.choices,
         answer: prediction.answer,
-        proof: [freshPicture(run.view.picture, "The whole run")],
+        proof: [freshPicture(run.picture(), "The whole run")],
         address: run.view.address,
     };
 }
@@ -272,7 +277,7 @@ function freshCausalOrder(engine, seed) {
 /** Asks in which order a total order broadcast delivers messages with given Lamport timestamps. @type {Fresh["ask"]} */
 function freshTotalOrder(engine, seed) {
     const run = new FreshRun(engine, "lamport-total-order", seed, { messages: 2, apart: 15 });
-    const stamps = run.view.picture.words.flatMap(([record, says]) => {
+    const stamps = run.view.transcript.words.flatMap(([record, says]) => {
         const [, node, message] = / (\w) is asked to broadcast (\w+)/.exec(says) ?? [];
         if (!message) return [];
         const stamp = new RegExp(`Message\\((\\d+), "${message}"\\)`).exec(freshState(run.look(record)))?.[1];
@@ -286,7 +291,7 @@ function freshTotalOrder(engine, seed) {
         kind: "order",
         choices: stamps.map(([message]) => message).sort(),
         answer: prediction.answer,
-        proof: [make("p", {}, "Messages are delivered in timestamp order, with ties broken by the sender’s name. The real time at which they were sent does not matter."), freshPicture(run.view.picture, "The whole run")],
+        proof: [make("p", {}, "Messages are delivered in timestamp order, with ties broken by the sender’s name. The real time at which they were sent does not matter."), freshPicture(run.picture(), "The whole run")],
         address: run.view.address,
     };
 }
@@ -294,7 +299,7 @@ function freshTotalOrder(engine, seed) {
 /** Asks which vector a message of a causal broadcast carries. @type {Fresh["ask"]} */
 function freshDependencies(engine, seed) {
     const run = new FreshRun(engine, "causal-broadcast", seed, { messages: 2, senders: 3, apart: 15 });
-    const requests = run.view.picture.words.filter(([, says]) => / is asked to broadcast /.test(says));
+    const requests = run.view.transcript.words.filter(([, says]) => / is asked to broadcast /.test(says));
     const [record, says] = requests[Math.max(2, seed % requests.length)];
     const [, node, message] = / (\w) is asked to broadcast (\w+)/.exec(says) ?? [];
     const [, carried] = new RegExp(`\\("${message}", PerNode\\(\\[([\\d, ]+)\\]\\)\\)`).exec(freshState(run.look(record))) ?? [];
@@ -303,7 +308,7 @@ function freshDependencies(engine, seed) {
     return {
         question: `The nodes use causal broadcast. In the circled event, ${node} broadcasts ${message}. Which vector of dependencies does the message carry?`,
         note: `The entries are for A, B and C. ${node}’s own entry counts its earlier broadcasts.`,
-        shows: [freshPicture(run.view.picture, "The run", record)],
+        shows: [freshPicture(run.picture(), "The run", record)],
         kind: "one",
         choices: freshVectorChoices(right, seed),
         answer: [freshVector(right)],

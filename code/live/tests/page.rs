@@ -63,12 +63,11 @@ impl Program {
 
     /// Returns the state after an action of the reader.
     fn act(&self, state: &Value, action: &Value) -> Value {
-        self.ask(&json!({ "Do": { "state": state, "action": action, "prefix": "p" } }))["ok"].take()
+        self.ask(&json!({ "Do": { "state": state, "action": action } }))["ok"].take()
     }
 
     fn open(&self) -> Value {
-        self.ask(&json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } }))["ok"]
-            .take()
+        self.ask(&json!({ "Open": { "lab": "fifo-link", "address": null } }))["ok"].take()
     }
 }
 
@@ -161,7 +160,7 @@ fn the_page_leads_to_the_run_that_failed_last() {
     let (_, page) = program.get("/");
     assert!(page.contains("failed at step 1, \u{201c}keeps the order\u{201d}"), "{page}");
     let address = between(&page, "href=\"#lab=", "\"");
-    let question = json!({ "Open": { "lab": "fifo-link", "address": address, "prefix": "p" } });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": address } });
     let opened = program.ask(&question)["ok"].take();
     assert_eq!(opened["trouble"], Value::Null);
     assert_eq!(opened["view"]["state"]["run"]["seed"], 7);
@@ -170,7 +169,7 @@ fn the_page_leads_to_the_run_that_failed_last() {
 #[test]
 fn only_its_own_page_may_ask_and_no_path_leads_out_of_its_folders() {
     let program = Program::start(|_| {});
-    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null } });
     let (host, token, question) = (&program.host, &program.token, question.to_string());
     assert_eq!(program.post(host, host, token, &question).0, 200);
     assert_eq!(program.post("example.org", "example.org", token, &question).0, 421);
@@ -193,7 +192,7 @@ fn a_run_without_end_is_ended_and_told() {
     let program = Program::start(|command| {
         command.env("LINK_LOOPS", "1").env("LIVE_PATIENCE", "1");
     });
-    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null } });
     let answer = program.ask(&question);
     assert!(answer["error"].as_str().unwrap().contains("loop for ever"), "{answer}");
 }
@@ -234,7 +233,7 @@ fn a_run_without_end_ends_when_the_server_is_killed() {
     let mut program = Program::start(|command| {
         command.env("LINK_LOOPS", "1").env("LIVE_PATIENCE", "600").stderr(Stdio::piped());
     });
-    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null } });
     let request = request(&program.host, &program.host, &program.token, &question.to_string());
     let mut page = TcpStream::connect(&program.host).unwrap();
     page.write_all(request.as_bytes()).unwrap();
@@ -251,7 +250,7 @@ fn a_run_without_end_ends_when_the_server_is_killed() {
 #[test]
 fn a_page_at_a_forwarded_port_may_ask() {
     let program = Program::start(|_| {});
-    let question = json!({ "Open": { "lab": "fifo-link", "address": null, "prefix": "p" } });
+    let question = json!({ "Open": { "lab": "fifo-link", "address": null } });
     let ask = |host, origin| program.post(host, origin, &program.token, &question.to_string()).0;
     assert_eq!(ask("localhost:4000", "localhost:4000"), 200);
     assert_eq!(ask("localhost:4000", "localhost:4001"), 403);

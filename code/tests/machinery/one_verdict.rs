@@ -233,7 +233,7 @@ fn by_a_lab(program: Program, run: &Run) -> Blamed {
         zoo,
     };
     let shown = |state: &State| {
-        let verdicts = state.view("x", &chapter).unwrap().verdicts;
+        let verdicts = state.view(&chapter).unwrap().verdicts;
         let is_broken =
             |name: &&str| verdicts.iter().any(|it| (it.name, it.verdict) == (name, "broken"));
         ["safe", "live"].into_iter().find(is_broken).map(str::to_owned)

@@ -304,7 +304,7 @@
 
     // The board
 
-    /** The colours of terms in the lessons' figures: `term_colour` in code/src/figures/logs.rs. */
+    /** The colours of terms in the lessons' figures: `term_colour` in code/src/figures/logs/mod.rs. */
     const TERMS = ["#667085", "#7356d6", "#0b7a99", "#ad3bb0", "#2a6bd0"];
     const MARKS = { committed: "", uncommitted: "", conflicting: "≠", wrong: "✗" };
     /** The least height of a row with two lines of text. */

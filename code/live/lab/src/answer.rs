@@ -14,13 +14,21 @@ use serde::{Deserialize, Serialize};
 #[derive(Deserialize)]
 enum Question {
     /// Opens a lab with the state in the address, or with its first state.
-    Open { lab: String, address: Option<String>, prefix: String },
+    Open { lab: String, address: Option<String> },
     /// Carries out an action of the reader.
-    Do { state: State, action: Action, prefix: String },
+    Do { state: State, action: Action },
     /// A state again: after an undo, or from a search.
-    Show { state: State, prefix: String },
+    Show { state: State },
+    /// The diagram for a box of this width, with ids that begin with `prefix`. Of two runs, only one `side` may fit.
+    Picture {
+        state: State,
+        prefix: String,
+        width: Option<i32>,
+        #[serde(default)]
+        side: usize,
+    },
     /// Asks for the question of *Predict*.
-    Predict { state: State, prefix: String },
+    Predict { state: State, prefix: String, width: Option<i32> },
     /// One event.
     Look { state: State, record: usize },
     /// The board after this many records.
@@ -95,24 +103,27 @@ fn simply_answered(chapter: &Chapter, question: Simple) -> Result<String, String
 
 fn answered(chapter: &Chapter, question: Question) -> Result<String, String> {
     match question {
-        Question::Open { lab, address, prefix } => {
+        Question::Open { lab, address } => {
             let lab = chapter.lab(&lab)?;
             let read = address.map(|text| State::from_address(&text, chapter)).transpose();
             let (state, trouble) = match read {
                 Ok(state) => (state.unwrap_or_else(|| State::of(lab)), None),
                 Err(error) => (State::of(lab), Some(error)),
             };
-            let view = state.view(&prefix, chapter)?;
+            let view = state.view(chapter)?;
             json(&Opened { lab: lab.about(chapter)?, view, trouble })
         }
-        Question::Do { state, action, prefix } => {
-            json(&state.after(action, chapter)?.view(&prefix, chapter)?)
-        }
-        Question::Show { state, prefix } => {
+        Question::Do { state, action } => json(&state.after(action, chapter)?.view(chapter)?),
+        Question::Show { state } => {
             state.check(chapter)?;
-            json(&state.view(&prefix, chapter)?)
+            json(&state.view(chapter)?)
         }
-        Question::Predict { state, prefix } => json(&state.prediction(&prefix, chapter)?),
+        Question::Picture { state, prefix, width, side } => {
+            json(&state.picture(&prefix, width, side, chapter)?)
+        }
+        Question::Predict { state, prefix, width } => {
+            json(&state.prediction(&prefix, width, chapter)?)
+        }
         Question::Look { state, record } => json(&state.look(record, chapter)?),
         Question::Board { state, records } => json(&state.board(records, chapter)?),
         Question::Records { state, subject } => state.records(&subject, chapter),

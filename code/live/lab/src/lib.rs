@@ -29,7 +29,7 @@ pub use engine::action::Action;
 pub use engine::challenge::Outcome;
 pub use engine::look::Detail;
 pub use model::assumptions::Assumptions;
-pub use model::board::Board;
+pub use model::board::{Board, InReport};
 pub use model::challenge::Progress;
 pub use model::chapter::Chapter;
 #[doc(hidden)]

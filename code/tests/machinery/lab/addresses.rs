@@ -80,7 +80,7 @@ fn no_address_keeps_a_page_busy() {
             let played = state.play(chapter).expect("it is played as far as it goes");
             let (events, records) = (played.events, played.records);
             assert!(events.max(records) < MOST, "{}, {menu}: {events} events", lab.name);
-            let told = state.view("x", chapter).expect("it can be shown").notes.join(" ");
+            let told = state.view(chapter).expect("it can be shown").notes.join(" ");
             assert_eq!(told.contains("was stopped after"), played.trouble.is_some(), "{told}");
         }
         let mut state = State::of(lab);
@@ -107,11 +107,10 @@ fn whatever_an_address_holds_the_page_is_answered() {
             let text = changed(&texts[number as usize % 4], &mut draws);
             if let Ok(state) = State::read(&text, chapter) {
                 // A run that ends in an error is shown with a message.
-                drop(state.view("x", chapter));
+                drop(state.view(chapter));
             }
         }
-        let question =
-            format!(r#"{{"Open":{{"lab":"{}","address":"<script>","prefix":"x"}}}}"#, lab.name);
+        let question = format!(r#"{{"Open":{{"lab":"{}","address":"<script>"}}}}"#, lab.name);
         let answer = answer(chapter, &question);
         assert!(answer.contains("\"trouble\":\"it names no lab\""), "{answer}");
     }
@@ -127,7 +126,7 @@ fn addresses_of_all_releases_open_their_runs() {
         let [release, address, then @ ..] = &words[..] else { panic!("{line}") };
         let chapter = chapter_of(address).expect("the lab exists");
         let state = State::from_address(address, chapter).expect(line);
-        state.view("x", chapter).expect(line);
+        state.view(chapter).expect(line);
         let records = state.play(chapter).expect(line).trace.records;
         let told = records.iter().filter(|it| matches!(it.what, What::Deliver { .. }));
         let now: Vec<_> = told.take(8).map(|it| format!("{}@{}", it.node, it.at / 1_000)).collect();

@@ -42,8 +42,8 @@ fn the_front_page_stores_a_run_with_two_leaders_in_one_term() {
         .find(|(mutant, _)| mutant.name == BUG)
         .expect("the chapter has this mutant");
     let state = State { run, ..state };
-    let about = ask(chapter, &json!({ "Open": { "lab": "raft", "prefix": "lab" } }));
-    let view = ask(chapter, &json!({ "Show": { "state": state, "prefix": "lab" } }));
+    let about = ask(chapter, &json!({ "Open": { "lab": "raft" } }));
+    let view = ask(chapter, &json!({ "Show": { "state": state } }));
     let records = ask(chapter, &json!({ "Records": { "state": state, "subject": BUG } }));
 
     let verdict = named(&view["verdicts"], "raft::election_safety");

@@ -256,7 +256,7 @@ fn commit_wait_names_the_step_that_is_missing() {
 
 #[test]
 fn the_diagram_of_the_map_has_the_titles_of_its_calendars() {
-    let words = Reader::of("map-crdt").asks(100, A, "Set the title").view().picture.words;
+    let words = Reader::of("map-crdt").asks(100, A, "Set the title").view().transcript.words;
     assert!(words.iter().any(|(_, says)| says.contains("title := Picnic")), "{words:?}");
 }
 

@@ -5,7 +5,7 @@ use distsys::sim::What;
 use lab::{Action, State};
 
 fn sentences(chapter: &lab::Chapter, state: &State) -> usize {
-    state.view("x", chapter).expect("it can be shown").picture.words.len()
+    state.view(chapter).expect("it can be shown").transcript.words.len()
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn a_lab_shows_one_layer_or_everything() {
 #[test]
 fn whoever_has_voted_is_in_doubt_on_the_stage_until_it_hears_the_decision() {
     let (chapter, state) = opened("two-phase-commit");
-    let view = state.view("x", chapter).expect("it can be shown");
+    let view = state.view(chapter).expect("it can be shown");
     let of_c = view.stages[0].scenes.iter().filter(|scene| scene.node == 2);
     let mut doubts: Vec<usize> = of_c.map(|scene| scene.doubts.len()).collect();
     doubts.dedup();

@@ -35,7 +35,7 @@ fn a_counterexample_is_stored_for_every_bug_and_explained_without_debug_text() {
                     Ok(_) => {
                         known.insert(mutant.name, run_in_words);
                         let verdicts =
-                            state.view("lab", chapter).expect("it has just been played").verdicts;
+                            state.view(chapter).expect("it has just been played").verdicts;
                         let reasons = verdicts.into_iter().filter_map(|verdict| verdict.why);
                         troubles.extend(reasons.filter_map(|why| {
                             Some(format!("{}: {}: {why}", mutant.name, wording::fault(&why)?))

@@ -40,7 +40,7 @@ fn after(chapter: &Chapter, state: State, actions: &[Action]) -> State {
 fn every_value_of_every_control_can_be_chosen() {
     for (chapter, lab) in labs() {
         let state = State::of(lab);
-        let view = state.view("x", chapter).expect("it can be shown");
+        let view = state.view(chapter).expect("it can be shown");
         assert!(!view.controls.is_empty(), "{}", lab.name);
         for control in view.controls {
             for value in control.values {
@@ -53,7 +53,7 @@ fn every_value_of_every_control_can_be_chosen() {
                 let next = state.after(action, chapter).unwrap_or_else(|error| {
                     panic!("{}: {} = {value}: {error}", lab.name, control.name)
                 });
-                let shown = next.view("x", chapter).expect("it can be shown");
+                let shown = next.view(chapter).expect("it can be shown");
                 let now = shown.controls.into_iter().find(|now| now.name == control.name);
                 assert_eq!(now.map(|now| now.value), Some(value), "{}: {}", lab.name, control.name);
             }
@@ -66,7 +66,7 @@ fn every_rival_can_be_shown_beside_its_lab() {
     for (chapter, lab) in labs() {
         for rival in lab.rivals {
             let both = after(chapter, State::of(lab), &[Action::Beside(Some(rival.to_string()))]);
-            assert_eq!(both.view("x", chapter).err(), None, "{}", lab.name);
+            assert_eq!(both.view(chapter).err(), None, "{}", lab.name);
         }
     }
 }
@@ -127,7 +127,7 @@ fn what_is_promised_for_the_end_is_judged_only_when_nobody_is_cut_off() {
     let cut = after(chapter, state, &[&[Action::TakeOver(None)][..], &link(false)].concat());
     let healed = after(chapter, cut.clone(), &[&link(true)[..], &[Action::Rest]].concat());
     let open = |state: &State| {
-        let view = state.view("x", chapter).expect("it can be shown");
+        let view = state.view(chapter).expect("it can be shown");
         assert!(view.verdicts.iter().all(|judged| judged.verdict != "broken"));
         view.verdicts.iter().filter(|judged| judged.verdict == "open").count()
     };
@@ -185,8 +185,8 @@ fn a_message_that_waits_in_an_unfinished_run_is_not_called_lost() {
     let state = after(chapter, state, &[Action::TakeOver(None)]);
     let state = arrives(take(state, EventId::Request(0)), "A>B", "a1");
     let state = arrives(take(state, EventId::Request(1)), "B>C", "b1");
-    let view = state.view("x", chapter).expect("it can be shown");
-    let words = view.picture.words.into_iter().map(|(_, words)| words).collect::<String>();
+    let view = state.view(chapter).expect("it can be shown");
+    let words = view.transcript.words.into_iter().map(|(_, words)| words).collect::<String>();
     assert!(words.contains("has not delivered it yet"), "{words}");
     assert!(!words.contains("never delivers"), "{words}");
     let last = view.stages[0].scenes.iter().rfind(|scene| scene.node == 2);
@@ -196,7 +196,7 @@ fn a_message_that_waits_in_an_unfinished_run_is_not_called_lost() {
 #[test]
 fn replicas_that_agree_on_a_map_show_the_same_on_the_stage() {
     let (chapter, state) = opened("map-crdt");
-    let view = state.view("x", chapter).expect("it can be shown");
+    let view = state.view(chapter).expect("it can be shown");
     let last = |node| view.stages[0].scenes.iter().rfind(|scene| scene.node == node);
     let [a, b] = [0, 1].map(|node| last(node).expect("it is on the stage").has.clone());
     assert_eq!(a, b);
@@ -211,7 +211,7 @@ fn whoever_waits_for_a_coordinator_that_is_down_is_not_told_that_all_is_well() {
     for _ in 0..12 {
         state = after(chapter, state, &[Action::Move(Move::Next)]);
     }
-    let view = after(chapter, state, &[crash, Action::Rest]).view("x", chapter);
+    let view = after(chapter, state, &[crash, Action::Rest]).view(chapter);
     let verdicts = view.expect("it can be shown").verdicts;
     let ends = verdicts.iter().find(|it| it.name.contains("after_recovery")).expect("it is told");
     assert_eq!(ends.verdict, "open");
@@ -240,7 +240,7 @@ fn a_small_module_has_the_scenario_of_every_lab() {
     for (chapter, lab) in labs() {
         let [small, whole] = [chapter.without_zoo(), *chapter].map(|chapter| {
             let shown = move || {
-                let view = State::of(lab).view("x", &chapter).expect("it can be shown");
+                let view = State::of(lab).view(&chapter).expect("it can be shown");
                 let scenario = chapter.scenario(lab.scenario).expect("it has the scenario");
                 (scenario.title, serde_json::to_string(&view).expect("JSON"))
             };

@@ -33,7 +33,7 @@ fn explorers_and_the_puzzle_are_pictures_first() {
 #[test]
 fn every_lab_can_be_broken_and_only_where_there_is_a_zoo() {
     for (chapter, lab) in labs() {
-        let question = format!(r#"{{"Open":{{"lab":"{}","prefix":"x"}}}}"#, lab.name);
+        let question = format!(r#"{{"Open":{{"lab":"{}"}}}}"#, lab.name);
         let has_mutants = |chapter| !lab::answer(chapter, &question).contains("\"twins\":[]");
         // The generals need no bug to fail.
         assert_eq!(has_mutants(chapter), lab.name != "two-generals", "{}", lab.name);
@@ -58,7 +58,7 @@ fn a_run_that_a_search_finds_breaks_a_guarantee_where_it_is_shown() {
         };
         let hunt = format!(r#"{{"lab":"{name}","subject":"{mutant}","from":0,"seeds":10}}"#);
         let found = ask(format!(r#"{{"Hunt":{hunt}}}"#));
-        let shown = ask(format!(r#"{{"Show":{{"state":{found},"prefix":"x"}}}}"#));
+        let shown = ask(format!(r#"{{"Show":{{"state":{found}}}}}"#));
         assert!(shown.contains(r#""verdict":"broken""#), "{name}");
     }
 }

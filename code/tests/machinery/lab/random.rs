@@ -64,7 +64,7 @@ fn action(draws: &mut Draws, view: &View, recovers: bool) -> Option<Action> {
 fn check_pictures(reader: &Reader, lab: &Lab, view: &View, run: &[Record<Text>]) {
     let address = &view.address;
     let is_eventful = !events(run, "send", "").is_empty();
-    assert!(!is_eventful || !view.picture.words.is_empty(), "an empty diagram: {address}");
+    assert!(!is_eventful || !view.transcript.words.is_empty(), "an empty diagram: {address}");
     let board = reader.state.board(usize::MAX, reader.chapter).expect("a board").concat();
     assert_eq!(board.contains("<text"), lab.board.is_some(), "{address}");
     for node in NodeId::all(view.nodes.len() as u32) {

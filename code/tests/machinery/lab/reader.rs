@@ -26,7 +26,7 @@ impl Reader {
     }
 
     pub(super) fn view(&self) -> View {
-        self.state.view("x", self.chapter).expect("it can be shown")
+        self.state.view(self.chapter).expect("it can be shown")
     }
 
     pub(super) fn does(&self, action: Action) -> Self {
@@ -104,7 +104,7 @@ impl Reader {
     pub(super) fn met(&self, goal: &str) -> Option<String> {
         let record = self.outcome(goal)?.record?;
         self.view()
-            .picture
+            .transcript
             .words
             .into_iter()
             .rfind(|(index, _)| *index <= record)

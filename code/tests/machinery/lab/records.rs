@@ -40,7 +40,7 @@ fn a_merge_shows_every_edit_and_its_arrival_with_unique_characters() {
         assert_eq!(edits[2][0], edits[8][0]);
         assert_ne!(edits[2][1], edits[8][1], "the two spaces can be told apart");
         assert!(
-            merged.view().picture.words.iter().any(|(_, says)| says.contains("insert B")),
+            merged.view().transcript.words.iter().any(|(_, says)| says.contains("insert B")),
             "{name}"
         );
     }

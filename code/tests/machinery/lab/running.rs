@@ -47,7 +47,8 @@ fn the_cost_of_a_click_does_not_grow_with_the_length_of_the_run() {
             watched.view();
             let struck = watched.strikes(1_000 * seconds + 5, Fault::Pause(A));
             let played = struck.state.play(struck.chapter).expect("it can be played");
-            (played.records, struck.view().picture.svg.len())
+            let picture = struck.state.picture("x", Some(800), 0, struck.chapter);
+            (played.records, picture.expect("it can be drawn").svg.len())
         };
         let (early, late) = (cost(20), cost(600));
         assert!(

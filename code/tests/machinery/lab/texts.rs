@@ -12,7 +12,7 @@ pub(super) fn types(node: u32, from: u64, text: &str) -> Action {
 }
 
 fn texts(chapter: &Chapter, state: &State) -> Vec<String> {
-    state.view("x", chapter).expect("it can be shown").texts.expect("a lab with editors")
+    state.view(chapter).expect("it can be shown").texts.expect("a lab with editors")
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn no_key_is_lost_however_much_is_typed_on_both_sides_of_a_cut() {
         let together = texts(chapter, &state);
         assert_eq!(together[0], together[1], "{name}");
         assert_eq!(together[0].len(), 2 + 20 * PARAGRAPH.len(), "{name}");
-        let view = state.view("x", chapter).expect("it can be shown");
+        let view = state.view(chapter).expect("it can be shown");
         let kept = view.verdicts.iter().all(|judged| judged.verdict == "kept");
         assert!(kept, "{name}: {:?}", view.verdicts);
     }
@@ -51,10 +51,10 @@ fn two_equal_letters_are_two_characters() {
         for (index, letter) in (2..).zip([" ", "t", "h", "e", "r", "e"]) {
             state = after(chapter, state, &[types(0, index, letter)]);
         }
-        let view = state.view("x", chapter).expect("it can be shown");
+        let view = state.view(chapter).expect("it can be shown");
         assert_eq!(view.texts, Some(vec!["hi there".to_string(); 2]));
         assert!(view.verdicts.iter().all(|judged| judged.verdict != "broken"), "{name}");
-        let words = view.picture.words.iter().map(|(_, text)| text.as_str()).collect::<String>();
+        let words = view.transcript.words.iter().map(|(_, text)| text.as_str()).collect::<String>();
         assert!(words.contains("\"hi the\""), "the run has the letters that were typed: {words}");
     }
 }
@@ -65,7 +65,7 @@ fn an_editor_that_is_cut_off_for_a_while_is_no_reason_to_guarantee_nothing() {
     let cut = after(chapter, state, &[Action::Connect(NodeId(1), false), types(0, 2, "!")]);
     let healed = after(chapter, cut.clone(), &[Action::Connect(NodeId(1), true)]);
     for (state, verdict) in [(cut, "open"), (healed, "kept")] {
-        let view = state.view("x", chapter).expect("it can be shown");
+        let view = state.view(chapter).expect("it can be shown");
         assert_eq!(view.notes.join(" "), "", "{verdict}");
         let same = view.verdicts.iter().find(|it| it.name == "shared_text::convergence");
         assert_eq!(same.map(|it| it.verdict), Some(verdict));
@@ -100,14 +100,13 @@ fn an_older_address_with_typed_text_opens_the_same_run() {
 fn the_diagram_follows_a_long_text_and_interleaving_is_named() {
     let (chapter, state) = opened("text");
     let long = after(chapter, state.clone(), &[types(0, 2, &"x".repeat(80)), types(1, 82, "Z")]);
-    let view = long.view("x", chapter).expect("it can be shown");
-    assert!(view.picture.words.iter().any(|(_, says)| says.contains("insert Z")));
+    let view = long.view(chapter).expect("it can be shown");
+    assert!(view.transcript.words.iter().any(|(_, says)| says.contains("insert Z")));
     let (apart, together) = (Action::Connect(NodeId(1), false), Action::Connect(NodeId(1), true));
     for (place, is_interleaved) in [(2, true), (0, false)] {
         let actions =
             [apart.clone(), types(0, 2, "Alice"), types(1, place, "Robert"), together.clone()];
-        let view =
-            after(chapter, state.clone(), &actions).view("x", chapter).expect("it can be shown");
+        let view = after(chapter, state.clone(), &actions).view(chapter).expect("it can be shown");
         assert_eq!(view.notes.concat().contains("interleaved"), is_interleaved, "{:?}", view.texts);
     }
 }

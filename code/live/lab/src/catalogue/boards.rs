@@ -1,8 +1,8 @@
 //! Reads the state of each algorithm from a run, for its board.
 
-use crate::model::board::{Board, Moment};
+use crate::model::board::{Board, InReport, Moment};
 use distsys::draw::Text;
-use distsys::draw::board::{self, Buffer, Participant, Phase};
+use distsys::draw::board::{self, Buffer, Participant, Phase, WrongMessage};
 use distsys::draw::label::short;
 use distsys::draw::logs::{self, Log};
 use distsys::node::NodeId;
@@ -47,7 +47,31 @@ fn buffers(moment: &Moment, clock: fn(&[u64]) -> String) -> Vec<String> {
         let buffered = state.waits.iter().map(|message| stamped(moment, message)).collect();
         Buffer { name: moment.style.name(node), clock, delivered, buffered }
     };
-    vec![board::buffers(&moment.nodes.iter().map(buffer).collect::<Vec<_>>())]
+    let all: Vec<Buffer> = moment.nodes.iter().map(buffer).collect();
+    match moment.report {
+        Some(report) => {
+            vec![board::buffers_within(&all, report.width, &wrong_messages(moment, report))]
+        }
+        None => vec![board::buffers(&all)],
+    }
+}
+
+/// Returns the messages whose delivery a verdict cites, and those that wait for ever.
+fn wrong_messages(moment: &Moment, report: &InReport) -> Vec<WrongMessage> {
+    let cited = report.marked.iter().filter(|_| moment.is_violated()).filter_map(|&index| {
+        let Record { node, what: What::Deliver { indication }, .. } = moment.records.get(index)?
+        else {
+            return None;
+        };
+        let message = stamped(moment, &short(Printed::parse(indication).ok()?.field("msg")?));
+        Some(WrongMessage { row: node.0 as usize, message, is_delivered: true })
+    });
+    let stuck = report.stuck.iter().map(|(node, message)| WrongMessage {
+        row: *node as usize,
+        message: stamped(moment, message),
+        is_delivered: false,
+    });
+    cited.chain(stuck).collect()
 }
 
 fn counts(counts: &[u64]) -> String {
@@ -84,7 +108,9 @@ fn raft(moment: &Moment) -> Vec<String> {
         Log { role, commit_length: log.commit_length.or(Some(0)), ..log }
     };
     let all: Vec<Log> = moment.nodes.iter().map(log).collect();
-    vec![logs::latest(&all), board::roles(&all)]
+    let Some(report) = moment.report else { return vec![logs::latest(&all), board::roles(&all)] };
+    let culprits = moment.is_violated().then(|| super::culprits::of_logs(moment.records, &all));
+    logs::within(&all, report.width, &culprits.unwrap_or_default()).into_iter().collect()
 }
 
 fn votes(moment: &Moment) -> Vec<String> {

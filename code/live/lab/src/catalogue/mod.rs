@@ -5,6 +5,7 @@ pub mod boards;
 mod broadcasts;
 mod cases;
 mod consensus;
+mod culprits;
 mod events;
 mod explore;
 mod generals;

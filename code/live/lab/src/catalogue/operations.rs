@@ -21,7 +21,11 @@ pub(super) fn draw(moment: &Moment) -> Vec<String> {
     let object = KeyedRegisters::<SwapOp<u64>>::default();
     let verdict = linearizable(&object, &operations, Budget::default());
     let name = |row: u32| moment.style.name(rows[row as usize]);
-    vec![history::sketch("operations", &history::window_of(&object, &operations, &verdict, &name))]
+    let window = history::window_of(&object, &operations, &verdict, &name);
+    vec![match moment.report {
+        Some(report) => history::sketch_within("operations", &window, report.width),
+        None => history::sketch("operations", &window),
+    }]
 }
 
 fn operations(records: &[Record<Text>]) -> Option<Operations> {

@@ -1,6 +1,6 @@
 //! Draws the board of a lab.
 
-use crate::model::board::{Board, Moment};
+use crate::model::board::{Board, InReport, Moment};
 use crate::model::chapter::Chapter;
 use crate::model::played::Played;
 use crate::model::state::State;
@@ -15,7 +15,7 @@ impl State {
         let scenario = self.scenario(&self.run.subject, chapter)?;
         let played = self.play_as(&scenario, chapter)?;
         let style = &scenario.style;
-        Ok(board.after(records, &played.trace, played.node_states(style), style))
+        Ok(board.after(records, &played.trace, played.node_states(style), style, None))
     }
 }
 
@@ -34,12 +34,13 @@ impl Board {
         trace: &Trace<Text>,
         scenes: &'a [NodeState],
         style: &Style,
+        report: Option<&InReport>,
     ) -> Vec<String> {
         let (first, changes) = scenes.split_at(trace.nodes as usize);
         let now = |first: &'a NodeState| {
             changes.iter().rfind(|it| it.node == first.node && it.record < records).unwrap_or(first)
         };
         let records = &trace.records[..records.min(trace.records.len())];
-        (self.draw)(&Moment { records, nodes: first.iter().map(now).collect(), style })
+        (self.draw)(&Moment { records, nodes: first.iter().map(now).collect(), style, report })
     }
 }

@@ -2,6 +2,7 @@
 
 mod board;
 pub(crate) mod page;
+mod picture;
 mod records;
 mod saved;
 pub mod stage;

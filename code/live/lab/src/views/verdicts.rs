@@ -3,7 +3,7 @@
 use crate::model::lab::Lab;
 use crate::model::played::{Played, proof};
 use crate::views::view::nodes;
-use distsys::draw::explanation::in_words;
+use distsys::draw::explanation::{in_words, with_nodes};
 use distsys::draw::{Style, Text};
 use distsys::node::Time;
 use distsys::scenarios::{Guarantee, Scenario};
@@ -77,7 +77,11 @@ pub(crate) fn judged(
                     // These explanations quote what the reader has typed.
                     style.as_drawn(&violation.explanation)
                 } else {
-                    style.as_drawn(&in_words(&violation.explanation))
+                    with_nodes(
+                        &style.as_drawn(&in_words(&violation.explanation)),
+                        &played.trace,
+                        style,
+                    )
                 };
                 let proven = proof(Some(violation)).and(played.proven_at[index]).unwrap_or(end);
                 let at = Some(if is_liveness { proven.max(end) } else { proven });

@@ -6,21 +6,20 @@ use crate::model::intervention::Offer;
 use crate::model::lab::Lab;
 use crate::model::played::Played;
 use crate::model::state::State;
+pub use crate::views::picture::Picture;
 use crate::views::stage::{Stage, timer_name};
 pub use crate::views::verdicts::Judged;
 use crate::views::verdicts::judged;
 use distsys::draw::pair::{Pair, pair};
-use distsys::draw::{Style, Text, Trace, svg};
+use distsys::draw::transcript::Sentence;
+use distsys::draw::{Style, Text, Trace, transcript};
 use distsys::node::{NodeId, Time};
+use distsys::scenarios::Scenario;
 use distsys::sim::hand::PendingEvent;
 use distsys::sim::{EventId, What};
 use serde::Serialize;
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Number of letters in a label. Beside a stage, a picture has less room than on a page; the run in words has the full
-/// text.
-const ROOM: usize = 24;
+use std::rc::Rc;
 
 /// A state, ready to be shown.
 #[derive(Clone, Debug, Serialize)]
@@ -29,8 +28,8 @@ pub struct View {
     pub state: State,
     /// The state as an address holds it.
     pub address: String,
-    /// The run.
-    pub picture: Picture,
+    /// The run in words. Its diagram is a question of its own.
+    pub transcript: Transcript,
     /// The same run on a stage, and the one beside it.
     pub stages: Vec<Stage>,
     /// The guarantees of this run, and of the run beside it.
@@ -59,43 +58,25 @@ pub struct View {
     pub notes: Vec<String>,
 }
 
-/// A run, as a diagram and in words.
+/// A run in words.
 #[derive(Clone, Debug, Serialize)]
-pub struct Picture {
-    /// An SVG element without styles or scripts.
-    pub svg: String,
-    /// Which time is drawn at which height, from the top.
-    pub heights: Vec<(i32, Time)>,
-    /// The run in words, each sentence with the index of its record.
+pub struct Transcript {
+    /// The sentences, each with the index of its record.
     pub words: Vec<(usize, String)>,
     /// The time of each of these sentences.
     pub times: Vec<Time>,
 }
 
-impl Picture {
-    /// Draws a trace from the record `first` on, if possible within this many pixels. Ids in the picture begin with `prefix`.
-    pub fn since(
-        first: usize,
-        prefix: &str,
-        trace: &Trace<Text>,
-        style: Style,
-        width: i32,
-    ) -> Self {
-        let only = if first == 0 { BTreeSet::new() } else { drawn_since(first, trace).collect() };
-        let style = Style { only, ..style };
-        Picture::of(svg::live_within(prefix, trace, &style, width), trace, &style)
-    }
-
-    fn of(live: svg::Live, trace: &Trace<Text>, style: &Style) -> Self {
-        let svg::Live { svg, heights, words } = live;
-        let mut words: Vec<_> = words.into_iter().map(|it| (it.index, it.text)).collect();
+impl Transcript {
+    pub(crate) fn of(sentences: Vec<Sentence>, trace: &Trace<Text>, style: &Style) -> Self {
+        let mut words: Vec<_> = sentences.into_iter().map(|it| (it.index, it.text)).collect();
         if style.goes_on {
             for (_, text) in &mut words {
                 *text = text.replace(", but never delivers it", ", but has not delivered it yet");
             }
         }
         let times = words.iter().map(|(index, _)| trace.records[*index].at).collect();
-        Picture { svg, heights, words, times }
+        Transcript { words, times }
     }
 }
 
@@ -136,71 +117,106 @@ pub struct Node {
     pub cut: Vec<String>,
 }
 
-impl State {
-    /// Returns the view of this state. Ids in the picture begin with `prefix`.
-    pub fn view(&self, prefix: &str, chapter: &Chapter) -> Result<View, String> {
-        let lab = chapter.lab(&self.lab)?;
-        let scenario = self.scenario(&self.run.subject, chapter)?;
-        let played = self.play_as(&scenario, chapter)?;
-        let other = self.beside.as_deref().map(|name| self.scenario(name, chapter)).transpose()?;
-        let beside = match &other {
-            Some(other) => Some((other, self.play_as(other, chapter)?)),
-            None => None,
+/// The run of a state, and the one that it is compared with.
+pub(crate) struct Runs<'a> {
+    pub(crate) lab: &'a Lab,
+    pub(crate) sides: Vec<(Scenario, Rc<Played>)>,
+    /// Two runs in one trace, whose numbers of records are those that the page knows.
+    pair: Option<Pair>,
+}
+
+impl<'a> Runs<'a> {
+    pub(crate) fn of(state: &State, chapter: &'a Chapter) -> Result<Self, String> {
+        let mut sides = Vec::new();
+        for subject in std::iter::once(&*state.run.subject).chain(state.beside.as_deref()) {
+            let scenario = state.scenario(subject, chapter)?;
+            let played = state.play_as(&scenario, chapter)?;
+            sides.push((scenario, played));
+        }
+        let pair = sides.get(1).map(|(_, beside)| pair(&sides[0].1.trace, &beside.trace));
+        Ok(Runs { lab: chapter.lab(&state.lab)?, sides, pair })
+    }
+
+    pub(crate) fn trace(&self) -> &Trace<Text> {
+        self.pair.as_ref().map_or(&self.sides[0].1.trace, |pair| &pair.trace)
+    }
+
+    /// Returns where the records of one of two compared runs are in the trace of both.
+    pub(crate) fn places(&self, side: usize) -> Option<&[usize]> {
+        let Pair { left, right, .. } = self.pair.as_ref()?;
+        [left, right].get(side).map(|it| it.as_slice())
+    }
+
+    fn place(&self, side: usize, record: usize) -> Option<usize> {
+        self.places(side).map_or(Some(record), |places| places.get(record).copied())
+    }
+
+    fn goes_on(&self) -> bool {
+        self.sides.iter().any(|(_, played)| played.goes_on)
+    }
+
+    pub(crate) fn style(&self) -> Style {
+        let (scenario, played) = &self.sides[0];
+        let mut style = scenario.style.clone();
+        for (side, (_, played)) in self.sides.iter().enumerate() {
+            style
+                .only
+                .extend(drawn(self.lab, played).into_iter().filter_map(|it| self.place(side, it)));
+        }
+        if style.only.len() == self.trace().records.len() {
+            style.only.clear();
+        }
+        if self.pair.is_some() {
+            let names = NodeId::all(played.trace.nodes).map(|node| style.name(node));
+            style.names = names.clone().chain(names).collect();
+        }
+        Style { goes_on: self.goes_on() || played.idles || !played.over, ..style }
+    }
+
+    pub(crate) fn verdicts(&self) -> Vec<Judged> {
+        let sides = self.sides.iter().enumerate();
+        let of_side = |(side, (scenario, played)): (usize, &(Scenario, Rc<Played>))| {
+            judged((self.lab, scenario), played, side, |it| self.place(side, it))
         };
+        sides.flat_map(of_side).collect()
+    }
+}
+
+impl State {
+    /// Returns the view of this state.
+    pub fn view(&self, chapter: &Chapter) -> Result<View, String> {
+        let runs = Runs::of(self, chapter)?;
+        let (lab, (scenario, played)) = (runs.lab, &runs.sides[0]);
+        let (trace, style) = (runs.trace(), runs.style());
         let nodes = match &self.typed {
             None => nodes(&played.trace, &scenario.style),
             Some(_) => nodes(&self.links(played.trace.nodes), &scenario.style),
         };
         let names: Vec<String> = nodes.iter().map(|node| node.name.clone()).collect();
-        let mut style = scenario.style.clone();
-        let (trace, verdicts) = match &beside {
-            None => {
-                style.only = drawn(lab, &played);
-                (Cow::Borrowed(&played.trace), judged((lab, &scenario), &played, 0, Some))
-            }
-            Some((other, beside)) => {
-                let Pair { trace, left, right } = pair(&played.trace, &beside.trace);
-                let mut verdicts = judged((lab, &scenario), &played, 0, |it| left.get(it).copied());
-                verdicts.extend(judged((lab, other), beside, 1, |it| right.get(it).copied()));
-                style.only = drawn(lab, &played).into_iter().map(|it| left[it]).collect();
-                style.only.extend(drawn(lab, beside).into_iter().map(|it| right[it]));
-                style.names = [names.clone(), names.clone()].concat();
-                (Cow::Owned(trace), verdicts)
-            }
-        };
-        if style.only.len() == trace.records.len() {
-            style.only.clear();
-        }
-        let goes_on = played.goes_on || beside.as_ref().is_some_and(|(_, it)| it.goes_on);
-        let style = Style {
-            goes_on: goes_on || played.idles || !played.over,
-            width: style.width.min(ROOM),
-            ..style
-        };
-        let mut stages = vec![Stage::of(&played.trace, &scenario.style)];
-        if let Some((other, beside)) = &beside {
-            stages.push(Stage::of(&beside.trace, &other.style));
-        }
         Ok(View {
             state: self.clone(),
             address: self.address(),
-            stages,
-            picture: Picture::of(svg::live(prefix, &trace, &style), &trace, &style),
-            verdicts,
-            pending: played.pending.iter().map(|event| pending(event, &trace, &style)).collect(),
-            controls: lab.controls(&scenario, &self.run),
+            stages: runs
+                .sides
+                .iter()
+                .map(|(it, played)| Stage::of(&played.trace, &it.style))
+                .collect(),
+            transcript: Transcript::of(transcript(trace, &style), trace, &style),
+            verdicts: runs.verdicts(),
+            pending: played.pending.iter().map(|event| pending(event, trace, &style)).collect(),
+            controls: lab.controls(scenario, &self.run),
             offers: lab.offers(&names),
             nodes,
-            outcomes: self.outcomes(chapter, &scenario, &played)?,
+            outcomes: self.outcomes(chapter, scenario, played)?,
             times: trace.records.iter().map(|record| record.at).collect(),
             owners: trace.records.iter().map(|record| record.node).collect(),
             begins: match played.trace.records.get(played.first) {
                 Some(record) if played.first > 0 => record.at,
                 _ => 0,
             },
-            goes_on,
+            goes_on: runs.goes_on(),
             texts: lab.typed.then_some(played.texts.clone()),
-            notes: notes(&played),
+            notes: notes(played),
         })
     }
 
@@ -208,6 +224,7 @@ impl State {
     pub fn prediction(
         &self,
         prefix: &str,
+        width: Option<i32>,
         chapter: &Chapter,
     ) -> Result<Option<Prediction>, String> {
         let Some(question) = chapter.lab(&self.lab)?.question else { return Ok(None) };
@@ -220,7 +237,7 @@ impl State {
         let mut trace = played.trace.clone();
         (question.hide)(&mut trace);
         let style = Style { goes_on: played.goes_on || !played.over, ..scenario.style.clone() };
-        let picture = Picture::of(svg::live(prefix, &trace, &style), &trace, &style);
+        let picture = Picture::drawn(prefix, &trace, &style, self.space(width));
         if answer.is_empty() || choices.len() < 2 {
             return Ok(None);
         }
@@ -252,7 +269,7 @@ pub(crate) fn drawn(lab: &Lab, played: &Played) -> BTreeSet<usize> {
 
 /// Returns the records from `first` on, and the earlier ones that still shape a lifeline:
 /// each node's last role, and the faults that last.
-fn drawn_since(first: usize, trace: &Trace<Text>) -> impl Iterator<Item = usize> {
+pub(crate) fn drawn_since(first: usize, trace: &Trace<Text>) -> impl Iterator<Item = usize> {
     let records = &trace.records;
     let mut lasting = BTreeMap::new();
     for (index, record) in records.iter().take(first).enumerate() {
