@@ -1,6 +1,6 @@
 // The report on a reader's code, in Rust or in Python: progress, the verdict, its run, and what was tried.
 // The code can forge any part of a verdict, so every part is shown as text.
-/* global button, ChangeList, fill, labLoad, make, refill, RunComparison, RunView, SourceEdit */
+/* global button, ChangeList, fill, labLoad, labReadableTimes, make, refill, RunComparison, RunView, SourceEdit */
 /* exported VerdictReport */
 
 /** Prepares a view before it starts, and returns what the verdict says about its run. @typedef {(view: RunView) => HTMLElement | undefined} RunExplainer */
@@ -207,7 +207,7 @@ class VerdictReport {
 
     /** Turns the parts between backticks into code. @param {string} text */
     static #words(text) {
-        return String(text).split(/`([^`]*)`/).map((part, index) => (index % 2 === 1 ? make("code", {}, part) : part));
+        return labReadableTimes(String(text)).split(/`([^`]*)`/).map((part, index) => (index % 2 === 1 ? make("code", {}, part) : part));
     }
 
     /** Creates a paragraph in which backticks mark code. @param {string} text */

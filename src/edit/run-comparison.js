@@ -43,7 +43,9 @@ class RunComparison {
         const { events, violation, isCutShort } = this.#view;
         // The end of a run that is cut short may show only retransmissions.
         const event = this.#first?.event ?? events.findLast(({ isMarked, records }) => isCutShort && isMarked && records.length > 0);
-        return event ? events.indexOf(event) : violation;
+        const difference = event ? events.indexOf(event) : violation;
+        // A board that shows the culprit says more than the first difference, which the verdict has told.
+        return this.#view.hasCulprit(violation) && !this.#view.hasCulprit(difference) ? violation : difference;
     }
 
     /** @param {boolean} isShown */

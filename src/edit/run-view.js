@@ -1,5 +1,5 @@
 // Shows the run of a verdict, event by event, with the pictures of the labs. It asks no program, so it also works on a published site.
-/* global button, fill, make, labEngine, labFiles, labLoad, EventList, EventPath, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates, VerdictReport */
+/* global button, fill, make, labEngine, labFiles, labLoad, labReadableTimes, EventList, EventPath, Lab, LabEngine, LabPager, ProgramEngine, RunEvents, RunPictures, RunStates, VerdictReport */
 /* exported RunView */
 
 class RunView {
@@ -34,7 +34,7 @@ class RunView {
     /** @type {EventList | undefined} */
     #list;
     #index = 0;
-    #root = make("div", { class: "lab run lab-live lab-report run-view", role: "group", "aria-label": "The run" });
+    #root = make("div", { class: "lab run lab-live run-view", role: "group", "aria-label": "The run" });
     #caption = make("div", { class: "run-view-caption", "aria-live": "polite" });
     #ways = make("div");
     #trouble = make("p", { role: "alert", hidden: true });
@@ -52,6 +52,8 @@ class RunView {
     constructor(run, viewer, goTo) {
         /** @type {RunOverview} */
         const overview = viewer.ask({ Open: run });
+        overview.times = overview.times.map(labReadableTimes);
+        overview.sentences = overview.sentences.map((sentence) => sentence && labReadableTimes(sentence));
         this.#run = run;
         this.#viewer = viewer;
         this.#goTo = goTo;
@@ -66,9 +68,9 @@ class RunView {
         this.isCutShort = Boolean(run.omitted);
         this.#pictures = new RunPictures(viewer, overview, {
             id: this.#id,
-            marked: run.marked,
+            run,
+            events: this.events,
             choose: (record) => this.#show(events.indexOf(record)),
-            recordsUntil: (time) => this.events.findLast(({ at }) => at <= time)?.end ?? 0,
         });
         this.#slider.max = String(events.all.length - 1);
         RunView.#keepKeys(this.#root);
@@ -82,6 +84,11 @@ class RunView {
     /** Returns the parts in which two values differ: each as it is in both, and the name of its field. @param {string[]} values @returns {string[][]} */
     contrast(...values) {
         return this.#viewer.ask({ Contrast: values });
+    }
+
+    /** Returns whether the board marks what is wrong after an event. @param {number} index */
+    hasCulprit(index) {
+        return this.#pictures.hasCulprit(this.events[index]);
     }
 
     /** @param {number} [node] */
@@ -187,7 +194,7 @@ class RunView {
         const tone = event.isMarked || event.isFault ? "harm" : undefined;
         fill(this.#caption, make("p", { class: "lab-says" }, make("span", { "data-tone": tone }, says)),
             ...EventList.details(event, this.#goTo), this.#asInCode(event));
-        this.#pictures.show(event, this.#everything.checked || Boolean(event.isHidden));
+        this.#pictures.show(event, { hasAllLayers: this.#everything.checked || Boolean(event.isHidden), hasEveryEvent: this.#isEveryEvent.checked });
         this.states.show(event, this.#scenes);
         this.#list?.select(index);
     }

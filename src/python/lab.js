@@ -63,9 +63,9 @@ function pythonTry(act, again = () => pythonTry(act)) {
 class PythonLab extends Lab {
     /** @param {HTMLElement} place @param {PythonEngine} engine @param {string} address */
     static async start(place, engine, address) {
-        const { trouble } = await engine.askBeside({ Open: { lab: "python", address, prefix: "lab-run" } });
+        const { trouble } = await engine.askBeside({ Open: { lab: "python", address } });
         if (trouble) throw new Error(trouble);
-        const root = make("div", { class: "lab run lab-report", id: "lab", "data-lab": "python", "data-program": "" });
+        const root = make("div", { class: "lab run", id: "lab", "data-lab": "python", "data-program": "" });
         fill(place, root);
         return new PythonLab(root, /** @type {any} */ (engine), address);
     }
@@ -84,7 +84,7 @@ class PythonLab extends Lab {
         // The next frame of the playback tries again anyway.
         time.advance = (passed) => pythonTry(() => advance.call(time, passed), () => {});
         this.opener.replaceWith(...time.steps.querySelectorAll("button"));
-        fill(this.more, this.diagram, hands.eventRow, panels.layers, verdicts.status);
+        fill(this.more, this.diagram.element, hands.eventRow, panels.layers, verdicts.status);
         const { state } = panels;
         panels.state = (lines) => state.call(panels, lines.map((it) => ({ ...it, text: it.text.replace(/^Python \{/, "self {") })));
         super.open(isShared);
@@ -109,18 +109,18 @@ class PythonLab extends Lab {
     /** @override @param {unknown} action @param {Cursor} [cursor] */
     do(action, cursor) {
         this.time.pause();
-        pythonTry(() => this.need({ Do: { state: this.view.state, action, prefix: this.prefix } }) && super.do(action, cursor));
+        pythonTry(() => this.need({ Do: { state: this.view.state, action } }) && super.do(action, cursor));
         return true;
     }
 
     /** @override */
     undo() {
-        pythonTry(() => this.need({ Show: { state: this.undone.at(-1)?.[0], prefix: this.prefix } }) && super.undo());
+        pythonTry(() => this.need({ Show: { state: this.undone.at(-1)?.[0] } }) && super.undo());
     }
 
     /** @override @param {number} time */
     reach(time) {
-        this.need({ Do: { state: this.view.state, action: { Reach: Math.round(time) }, prefix: this.prefix } });
+        this.need({ Do: { state: this.view.state, action: { Reach: Math.round(time) } } });
         super.reach(time);
     }
 
@@ -128,6 +128,11 @@ class PythonLab extends Lab {
     inspect(record, causes) {
         const { view } = this;
         pythonTry(() => view === this.view && (record === null || this.need({ Look: { state: view.state, record } })) && super.inspect(record, causes));
+    }
+
+    /** Draws the diagram once it has arrived, and until then leaves the last one. @override */
+    drawDiagram() {
+        pythonTry(() => this.need(this.diagram.query()) && super.drawDiagram(), () => this.redraw());
     }
 
     /** Returns the last board that has arrived. @override @param {State} state @param {number} records @returns {string[]} */

@@ -3,6 +3,8 @@
 //! The labs assume that a message waits in a buffer from its arrival until its delivery. Edited code may have discarded
 //! it instead, and that difference is often the bug.
 
+use std::collections::BTreeMap;
+
 use distsys::draw::{Text, Trace};
 use distsys::sim::What;
 use distsys::sim::printed::Printed;
@@ -43,4 +45,12 @@ pub(crate) fn confirm(scenes: &mut Vec<NodeState>, trace: &Trace<Text>, states: 
         let text = state.map_or("", |(_, _, text)| text);
         scene.waits.retain(|message| text.contains(&format!("{message:?}")));
     }
+}
+
+/// Returns the messages that are still in a buffer after the last scene, each with its node.
+pub(crate) fn at_the_end(scenes: &[NodeState]) -> Vec<(u32, String)> {
+    let last: BTreeMap<u32, &NodeState> = scenes.iter().map(|scene| (scene.node, scene)).collect();
+    let waiting =
+        last.into_values().flat_map(|scene| scene.waits.iter().map(|it| (scene.node, it.clone())));
+    waiting.collect()
 }

@@ -13,7 +13,7 @@ use std::cell::RefCell;
 
 use serde::{Deserialize, Serialize};
 
-use run::{JudgedRun, Run};
+use run::{JudgedRun, Part, Run};
 
 lab::exports!(respond);
 
@@ -26,14 +26,14 @@ thread_local! {
 enum Question {
     /// Opens the run to which the other questions refer.
     Open(JudgedRun),
-    /// The space-time diagram of a range of records, if possible within `width` pixels. Its ids begin with `prefix`.
-    Diagram { prefix: String, start: usize, end: usize, everything: bool, width: i32 },
+    /// The space-time diagram of a part of the run.
+    Diagram(Part),
     /// These values or sentences, with the run's names and with times as durations.
     Written(Vec<String>),
     /// The parts in which these two values differ, written in the same way.
     Contrast(String, String),
-    /// The board after this many records.
-    Board { records: usize },
+    /// The board after this many records, for a box of this width.
+    Board { records: usize, width: i32 },
 }
 
 fn respond(question: &str) -> String {
@@ -44,9 +44,7 @@ fn respond(question: &str) -> String {
 fn answered(question: Question, opened: &mut Option<Run>) -> Result<String, String> {
     match (question, opened) {
         (Question::Open(run), opened) => json(&opened.insert(Run::new(run)).overview()),
-        (Question::Diagram { prefix, start, end, everything, width }, Some(run)) => {
-            json(&run.diagram(&prefix, start..end, everything, width))
-        }
+        (Question::Diagram(part), Some(run)) => json(&run.diagram(&part)),
         (Question::Written(texts), Some(run)) => {
             json(&Vec::from_iter(texts.iter().map(|text| run.values.written(text))))
         }
@@ -56,7 +54,7 @@ fn answered(question: Question, opened: &mut Option<Run>) -> Result<String, Stri
             };
             json(&Vec::from_iter(wording::contrast(&one, &other).into_iter().map(written)))
         }
-        (Question::Board { records }, Some(run)) => json(&run.board(records)),
+        (Question::Board { records, width }, Some(run)) => json(&run.board(records, width)),
         (_, None) => Err("no run is open".to_string()),
     }
 }

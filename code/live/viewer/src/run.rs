@@ -1,29 +1,25 @@
 //! A recorded run, with its sentences and pictures.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
-use std::ops::Range;
+use std::collections::{BTreeMap, BTreeSet};
 
-use distsys::draw::logs::Log;
+use distsys::draw::boxed::Space;
 use distsys::draw::story::{Story, Times};
 use distsys::draw::values::{Values, abridged};
 use distsys::draw::{Layers, Show, Style, Text, Trace, transcript};
 use distsys::node::NodeId;
 use distsys::sim::printed::{Printed, Side, satisfies};
 use distsys::sim::{Record, What};
-use lab::Board;
 use lab::catalogue::boards;
 use lab::stage::{Stage, Trip};
 use lab::view::Picture;
+use lab::{Board, InReport};
 use serde::{Deserialize, Serialize};
 
 use crate::buffers::{self, PrintedState};
 use crate::fields::{self, Field};
 use crate::looks;
 use crate::wording::without_structs;
-
-/// The number of characters at which a label is cut. Long ones are broken into lines.
-const LONGEST_LABEL: usize = 60;
 
 type Label = fn(&str) -> String;
 
@@ -51,6 +47,8 @@ pub(crate) struct JudgedRun {
     trace: Trace<Text>,
     states: Vec<PrintedState>,
     #[serde(default)]
+    marked: Vec<usize>,
+    #[serde(default)]
     is_standstill: bool,
     #[serde(default)]
     omitted: u64,
@@ -59,12 +57,31 @@ pub(crate) struct JudgedRun {
     is_history: bool,
 }
 
+/// The part of a run that a diagram shows, and its box.
+#[derive(Deserialize)]
+pub(crate) struct Part {
+    /// The beginning of the ids in the picture.
+    prefix: String,
+    start: usize,
+    end: usize,
+    /// The records to draw between `start` and `end`; all if it is empty.
+    #[serde(default)]
+    only: BTreeSet<usize>,
+    /// The records whose labels are left out last.
+    #[serde(default)]
+    important: BTreeSet<usize>,
+    /// Whether the packets of all layers are drawn.
+    everything: bool,
+    width: i32,
+}
+
 pub(crate) struct Run {
     trace: Trace<Text>,
     states: Vec<PrintedState>,
     style: Style,
     board: Option<Board>,
     stage: Stage,
+    violation: InReport,
     pub(crate) values: Values,
     /// Whether the board shows the whole run at every moment.
     is_board_fixed: bool,
@@ -94,7 +111,7 @@ pub(crate) struct Overview<'a> {
 
 impl Run {
     pub(crate) fn new(
-        JudgedRun { scenario, names, trace, states, is_standstill, omitted, is_history }: JudgedRun,
+        JudgedRun { scenario, names, trace, states, marked, is_standstill, omitted, is_history }: JudgedRun,
     ) -> Self {
         let scenario = scenario.unwrap_or_default();
         let mut style = looks::style(&scenario, &trace);
@@ -112,7 +129,10 @@ impl Run {
         } else {
             stage.scenes.iter_mut().for_each(|scene| scene.waits.clear());
         }
+        let is_over = is_standstill && omitted == 0;
+        let stuck = if is_standstill { buffers::at_the_end(&stage.scenes) } else { Vec::new() };
         Run {
+            violation: InReport { marked, stuck, ..InReport::default() },
             trace,
             states,
             style,
@@ -120,7 +140,7 @@ impl Run {
             stage,
             values,
             is_board_fixed: is_history,
-            is_over: is_standstill && omitted == 0,
+            is_over,
         }
     }
 
@@ -145,47 +165,29 @@ impl Run {
         }
     }
 
-    pub(crate) fn diagram(
-        &self,
-        prefix: &str,
-        records: Range<usize>,
-        everything: bool,
-        width: i32,
-    ) -> Picture {
-        let style = if everything { self.with_all_layers() } else { self.style.clone() };
-        let goes_on = !self.is_over || records.end < self.trace.records.len();
+    pub(crate) fn diagram(&self, part: &Part) -> Picture {
+        let style = if part.everything { self.with_all_layers() } else { self.style.clone() };
+        let goes_on = !self.is_over || part.end < self.trace.records.len();
         let mut trace = self.trace.clone();
-        trace.records.truncate(records.end);
-        Picture::since(
-            records.start,
-            prefix,
-            &trace,
-            Style { goes_on, width: LONGEST_LABEL, ..style },
-            width,
-        )
-    }
-
-    pub(crate) fn board(&self, records: usize) -> Option<String> {
-        let records = if self.is_board_fixed { usize::MAX } else { records };
-        if self.has_only_empty_logs(records) {
-            return None;
+        trace.records.truncate(part.end);
+        let mut only = part.only.clone();
+        if !only.is_empty() {
+            only.extend(
+                (0..trace.records.len()).filter(|&it| shapes_a_lifeline(&trace.records[it].what)),
+            );
+            only.extend(changes_of_standing(&trace, &style));
         }
-        // Raft's second picture has the roles, which the stage shows as well.
-        self.board?.after(records, &self.trace, &self.stage.scenes, &self.style).into_iter().next()
+        let style = Style { goes_on, only, marked: part.important.clone(), ..style };
+        // Routine packets keep their labels where there is room, because the bug may be in an acknowledgement.
+        let space = Space { width: part.width, labels_routine: true };
+        Picture::since(part.start, &part.prefix, &trace, style, space)
     }
 
-    /// Returns whether the nodes have logs, and none has had an entry within this many records.
-    fn has_only_empty_logs(&self, records: usize) -> bool {
-        let logs =
-            self.trace.records.iter().enumerate().filter_map(|(index, record)| {
-                match &record.what {
-                    What::Facts { facts } => Some((index, Log::of("", facts)))
-                        .filter(|(_, log)| log.commit_length.is_some()),
-                    _ => None,
-                }
-            });
-        let mut logs = logs.peekable();
-        logs.peek().is_some() && logs.all(|(index, log)| index >= records || log.entries.is_empty())
+    pub(crate) fn board(&self, records: usize, width: i32) -> Option<String> {
+        let records = if self.is_board_fixed { usize::MAX } else { records };
+        let report = InReport { width, ..self.violation.clone() };
+        let Run { trace, stage, style, .. } = self;
+        self.board?.after(records, trace, &stage.scenes, style, Some(&report)).into_iter().next()
     }
 
     fn contents(&self) -> Vec<Option<String>> {
@@ -269,6 +271,31 @@ impl Run {
             _ => return None,
         })
     }
+}
+
+/// Returns whether a picture would be false without this record, because it begins or ends an outage.
+fn shapes_a_lifeline(what: &What<Text>) -> bool {
+    matches!(
+        what,
+        What::Crash { .. }
+            | What::Recover
+            | What::Pause
+            | What::Resume
+            | What::Cut { .. }
+            | What::Heal { .. }
+    )
+}
+
+/// Returns the records at which a node becomes or ceases to be leader, candidate or in doubt. Without them, the lifeline
+/// of a deposed leader would still be that of a leader.
+fn changes_of_standing(trace: &Trace<Text>, style: &Style) -> Vec<usize> {
+    let mut standings = BTreeMap::new();
+    let turns = Story::unfolded(trace, style).turns.into_iter();
+    let changes = turns.filter(|(index, turn)| {
+        let before = standings.insert(trace.records[*index].node, turn.now);
+        before.is_some_and(|before| before != turn.now)
+    });
+    changes.map(|(index, _)| index).collect()
 }
 
 /// Returns a stored change without the wrappers that name its layer.
