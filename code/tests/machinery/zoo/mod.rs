@@ -10,7 +10,8 @@ mod stories;
 mod topics;
 
 use distsys::draw::annotations::Annotations;
-use distsys::draw::{Style, figure};
+use distsys::draw::explanation::with_nodes;
+use distsys::draw::{Style, boxed};
 use distsys::node::{MILLIS, NodeId};
 use distsys::scenarios::{Report, Scenario};
 use distsys::sim::{Record, Text, What};
@@ -26,6 +27,9 @@ const RUNS: &str = "../../../src/zoo/runs";
 /// Folder of the figures that give a solution away, which must not be below `src/`. A figure that
 /// is moved there stays there.
 const OF_SOLUTIONS: &str = "zoo-of-solutions";
+
+/// The widths of a riddle's box on a laptop, and on a phone of 360 pixels.
+const WIDTHS: (i32, i32) = (720, 354);
 
 /// Mutants of whose long runs a lesson shows only the end, from this millisecond on.
 const CROPPED: [(&str, u64); 2] =
@@ -81,7 +85,11 @@ fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
         let riddle = Riddle {
             guarantee: guarantee.expect("the original guarantees it").says,
             mutant: mutant.name,
-            outcome: format!("{what_came}.{}", part.left_out),
+            outcome: format!(
+                "{}.{}",
+                with_nodes(&what_came, &report.trace, &original.style),
+                part.left_out
+            ),
             scenario: original.title,
         };
         let picture = picture(&riddle, &original, &part);
@@ -215,7 +223,7 @@ fn violation(report: &Report, broken: &str, style: &Style) -> (Excerpt, String) 
 fn picture(riddle: &Riddle, original: &Scenario, part: &Excerpt) -> String {
     let Riddle { scenario, guarantee, outcome, .. } = riddle;
     let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {outcome}");
-    figure::file(&part.trace, &Style { title, ..style(original, part) })
+    boxed::file(&part.trace, &Style { title, ..style(original, part) }, WIDTHS)
 }
 
 /// Returns the style of the scenario's runs, with the violation marked, and room for the facts that this run keeps.

@@ -22,8 +22,13 @@ Each riddle is about a mutant: an algorithm of this notebook with one mistake in
 guarantee, or the part of the run that matters. <span class=\"word-fault\">Red words</span> show where this happens. What is wrong in the code? Make a guess, and then unfold the
 answer. In the answer, − marks the lines of the notebook, and + the lines of the mutant.
 
-If you click on a picture, it opens on a page of its own, and explains everything that you point at.
+A label that has no room is shortened or left out. To see its full text, select the arrow or the event, or step through the run with the
+left and right arrow keys.
 ";
+
+/// Loads the script on a page of the zoo. The page for printing is in the root, and keeps the images.
+const SCRIPT: &str = "<script>addEventListener('DOMContentLoaded', () => { \
+    if (path_to_root) document.head.appendChild(document.createElement('script')).src = path_to_root + 'lab/riddles.js'; })</script>";
 
 /// The file with the texts of all riddles, one JSON object a line. The test that draws the pictures writes it.
 const TEXTS: &str = "code/tests/golden/zoo-riddles.jsonl";
@@ -67,6 +72,8 @@ struct Picture {
     description: String,
     width: String,
     height: String,
+    /// Height of its layout for a phone, which the page keeps free until `riddles.js` has loaded that.
+    narrow_height: String,
 }
 
 impl Picture {
@@ -81,7 +88,9 @@ impl Picture {
         let (_, rest) = svg.split_once("<desc ")?.1.split_once('>')?;
         let [width, height] =
             html::attributes(svg.lines().next()?, &["width", "height"]).try_into().ok()?;
-        Some(Self { description: rest.split_once('<')?.0.to_owned(), width, height })
+        let narrow = svg.lines().rfind(|line| line.starts_with("<svg"))?;
+        let narrow_height = html::attributes(narrow, &["height"]).pop()?;
+        Some(Self { description: rest.split_once('<')?.0.to_owned(), width, height, narrow_height })
     }
 }
 
@@ -114,7 +123,7 @@ pub(super) fn edits(page: &Document, zoo: &Zoo, cache: &Cache<'_>) -> Result<Edi
     }
     let parts = scenarios.iter().map(|(scenario, riddles)| format!("\n## {scenario}\n{riddles}"));
     let parts = parts.collect::<String>();
-    edits.append(&format!("\n{INTRODUCTION}{parts}\n</div>\n"));
+    edits.append(&format!("\n{INTRODUCTION}{parts}\n{SCRIPT}\n</div>\n"));
     Ok(edits)
 }
 
@@ -126,13 +135,13 @@ fn riddle(
     address: &str,
     number: usize,
 ) -> String {
-    let Picture { description, width, height } = picture;
+    let Picture { description, width, height, narrow_height } = picture;
     let name = mutant.name;
     let mut text = format!(
         "\n### Riddle {number} {{#{name}}}\n\n\
              <p><strong>{scenario}</strong><br><span class=\"word-delivery\">Guaranteed:</span> {guarantee}.<br>\
              <span class=\"word-fault\">Here:</span> {outcome}</p>\n\
-             <figure class=\"run\"><div class=\"run-box\"><a href=\"{address}\">\
+             <figure class=\"run riddle\" style=\"--narrow-height: {narrow_height}px\"><div class=\"run-box\"><a href=\"{address}\">\
              <img src=\"{address}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" alt=\"{description}\">\
              </a></div></figure>\n\n\
              <details>\n<summary>Which line is wrong?</summary>\n\n{}.\n\n```diff\n{diff}```\n",
@@ -167,11 +176,11 @@ mod tests {
 
     #[test]
     fn a_picture_has_a_size_and_a_description() {
-        let svg = "<svg class=\"x\" width=\"12\" height=\"34\">\n<desc id=\"d\">Two nodes.</desc>\n</svg>\n";
+        let svg = "<svg class=\"x\" width=\"12\" height=\"34\">\n<desc id=\"d\">Two nodes.</desc>\n<svg width=\"5\" height=\"67\">\n</svg>\n</svg>\n";
         let picture = Picture::of(svg).unwrap();
         assert_eq!(
-            [picture.width, picture.height, picture.description],
-            ["12", "34", "Two nodes."]
+            [picture.width, picture.height, picture.narrow_height, picture.description],
+            ["12", "34", "67", "Two nodes."]
         );
         assert!(Picture::of("<svg>\n<title id=\"t\">Something else</title>\n").is_none());
     }
