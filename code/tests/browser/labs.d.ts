@@ -16,7 +16,7 @@ interface View {
     state: State;
     /** The state as an address holds it. */
     address: string;
-    picture: Picture;
+    transcript: Transcript;
     /** The run, and the one beside it if there is one. */
     stages: Stage[];
     verdicts: LabVerdict[];
@@ -35,10 +35,15 @@ interface View {
     texts: string[] | null;
 }
 
-interface Picture {
+interface Picture extends Transcript {
     svg: string;
     /** Heights in the picture, each with its time in nanoseconds. */
     heights: [number, number][];
+    /** Which of two compared runs it shows, if it has no room for both. */
+    side: number | null;
+}
+
+interface Transcript {
     /** Sentences, each with the index of its record. */
     words: [number, string][];
     /** The time of each sentence. */

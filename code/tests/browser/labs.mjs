@@ -510,9 +510,9 @@ export async function testLabs({ open, test, each, barriers }) {
         await new Visitor(box).enter("Break it");
         const addresses = await page.evaluate(async () => {
             const engine = await labEngine("consensus-zoo");
-            const { twins } = engine.ask({ Open: { lab: "raft", prefix: "x" } }).lab;
+            const { twins } = engine.ask({ Open: { lab: "raft" } }).lab;
             return ["a deposed leader does not start its election timer", "a node acknowledges entries that are only in its memory"].map((words) =>
-                engine.ask({ Show: { state: { lab: "raft", run: labKnown[twins.find(({ bug }) => bug.includes(words)).name] }, prefix: "x" } }).address);
+                engine.ask({ Show: { state: { lab: "raft", run: labKnown[twins.find(({ bug }) => bug.includes(words)).name] } } }).address);
         });
         const [path] = page.url().split("#");
         for (const [place, says] of [/^✗ .*no node leads/, /^✗ /].entries()) {

@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import { startPlayground } from "./playground.mjs";
 import { testEditing, testEditingUnderMdbook, visitor } from "./editing.mjs";
 import { serveFiles } from "./judged-edits.mjs";
+import { testLegibility } from "./legibility.mjs";
 import { testPageJudge } from "./page-judge.mjs";
 import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
@@ -67,6 +68,7 @@ export async function testPublished({ root, all, browser, test }) {
     await testSearch({ browser, test, folder, url: `${above.url}${basename(folder)}/` });
     above.stop();
     const site = await serveFiles(folder);
+    await testLegibility({ browser, folder, test, url: site.url });
     const playground = await startPlayground(join(folder, "../playground/stand-in"), join(root, "code/Cargo.lock"));
     const context = await browser.newContext();
     // The stand-in has its own limit. On a busy machine, the page's limit in wall time would expire before it.

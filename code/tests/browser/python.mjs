@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { installClock, skipUntil } from "./clock.mjs";
+import { measured, reportFaults } from "./legibility.mjs";
 import { sweep } from "./sweeps.mjs";
 
 const solution = (name) => readFileSync(new URL(`../../python/projects/${name}/solution.py`, import.meta.url), "utf8");
@@ -202,6 +203,25 @@ export async function testPython(tools) {
         await lab.locator(".lab-culprit").waitFor();
         assert.deepEqual([...new Set(await areInView(lab))], [true]);
     }, "practice/6-leases");
+
+    for (const [project, right, wrong] of [
+        ["raft", "log_ok = (log_term, log_length) >= own_log", "log_ok = True"],
+        ["abd", "if len(have_it) < self.majority:", "if False:"],
+        ["two-phase-commit", 'self.save("prepared")', "pass"],
+    ]) {
+        await test(sweep(`the diagrams of a wrong ${project} are legible, and have the names of its verdict`, project === "abd"), async (page, lab) => {
+            assert.doesNotMatch(await grade(page, solution(project).replace(right, wrong)), /client \d/);
+            const counter = { pictures: 0 };
+            for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+                await page.setViewportSize(viewport);
+                assert.deepEqual(await reportFaults(page, project, counter), []);
+            }
+            await press(page, "Take over");
+            await lab.locator(".lab-culprit").waitFor();
+            assert.deepEqual(await measured(lab, ".lab-diagram .run-box > svg", "the lab", counter), []);
+            assert.ok(counter.pictures > 8);
+        }, project);
+    }
 
     await test(sweep("a design over a broadcast shows its new state, and not only the old one"), async (page, lab) => {
         await press(page, "Open the design of (b)");

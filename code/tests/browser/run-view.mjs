@@ -233,7 +233,7 @@ function allScenarios(viewer) {
         const { records } = run.trace;
         for (const [index, { what }] of records.entries()) assert.ok(sentences[index] || what.Facts || what.Choose, `${run.scenario}: ${index}`);
         assert.match(viewer.ask({ Diagram: { prefix: "run", start: 0, end: records.length, everything: false, width: 400 } }).svg, /<svg/);
-        viewer.ask({ Board: { records: records.length } });
+        viewer.ask({ Board: { records: records.length, width: 400 } });
     }
     assert.match(viewer.ask({ Open: storedRun("abd") }).sentences.join(), /set x to \d/);
     assert.match(viewer.ask({ Open: storedRun("abd", renamed) }).sentences.join(), /my set/);

@@ -46,7 +46,7 @@ export async function testServedRuns({ open, test }) {
             page.evaluate(async (run) => {
                 const lab = run.replaceAll(" ", "");
                 const headers = { "Content-Type": "application/json", "X-Notebook-Token": Object(globalThis).notebook.token };
-                const body = JSON.stringify({ run, question: { Open: { lab, address: null, prefix: "p" } } });
+                const body = JSON.stringify({ run, question: { Open: { lab, address: null } } });
                 return (await fetch(`/ask/${lab}`, { method: "POST", headers, body })).json();
             }, run);
         const { ok } = await opened("fifo-link --seed 3");

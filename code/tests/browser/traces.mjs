@@ -20,8 +20,8 @@ for (const line of readFileSync(list, "utf8").trim().split("\n")) {
         if (!existsSync(`${folder}/${name}.js`)) continue;
         const module = engines.get(name) ?? new LabEngine(new WebAssembly.Module(unpacked(folder, name)));
         engines.set(name, module);
-        const { view } = module.ask({ Open: { lab, address: null, prefix: "x" } });
-        const { state } = module.ask({ Do: { state: view.state, action: { Seed: Number(seed) }, prefix: "x" } });
+        const { view } = module.ask({ Open: { lab, address: null } });
+        const { state } = module.ask({ Do: { state: view.state, action: { Seed: Number(seed) } } });
         const trace = module.ask({ Save: { state, form: "json" } });
         console.log(name, lab, seed, createHash("sha256").update(trace).digest("hex"));
     }
