@@ -4,7 +4,7 @@
 use crate::figures::pen::Pen;
 use crate::figures::random::random;
 use crate::figures::runs::{all, crowded, hostile};
-use contract::layer::names::{A, B};
+use contract::layer::names::{A, B, C};
 use figures::boxed::{Space, live};
 use figures::{Layers, Style};
 use simulator::random::{Purpose, below, draws};
@@ -80,6 +80,18 @@ fn a_packet_of_raw_values_is_labelled_with_its_kind() {
     ] {
         assert_eq!(label_of(packet, 850), label, "{packet}");
     }
+}
+
+#[test]
+fn a_delivery_names_its_sender_only_if_two_nodes_send_that_message() {
+    let mut pen = Pen::new(3);
+    for (at, from, msg) in [(0, A, "alfa"), (10, A, "bravo"), (20, C, "bravo")] {
+        pen.ask(at, from, B, msg);
+    }
+    pen.deliver(30, B, A, "alfa");
+    pen.deliver(40, B, C, "bravo");
+    let svg = drawn(&pen.trace, &Style::default(), 850);
+    assert_eq!(labels(&svg, "run-told").join(" "), "deliver alfa deliver bravo from C");
 }
 
 #[test]

@@ -1,8 +1,7 @@
 //! Divides the width of a box among the nodes, and breaks the labels into lines that fit there.
 
 use super::{Space, times, wordings};
-use crate::Style;
-use crate::label::cut;
+use crate::label::{cut, message, sender};
 use crate::layout::Look;
 use crate::layout::fit::wrapped;
 use crate::layout::measure::{Letters, text_width};
@@ -10,7 +9,9 @@ use crate::layout::rows::Moment;
 use crate::layout::shapes::Frame;
 use crate::layout::spots::{ARROW, SIDE};
 use crate::story::{End, Flight, Story};
+use crate::{Style, Text};
 use contract::node::NodeId;
+use simulator::trace::What;
 use std::collections::BTreeMap;
 
 /// The width for each node below which a picture has no times at its left edge.
@@ -153,6 +154,10 @@ impl<'a> Plan<'a> {
     fn word_events(&mut self, margins: Margins) {
         for (index, (text, look)) in std::mem::take(&mut self.frame.side_texts) {
             let node = self.frame.story.trace.records[index].node;
+            let text = match unclear_sender(self.frame.story, index) {
+                Some(sender) => format!("{text} from {}", self.frame.style.name(sender)),
+                None => text,
+            };
             let is_inside = margins == Margins::Bare && self.frame.nodes() > 1;
             let usual = self.frame.side(node);
             let side = if is_inside && !self.frame.is_inner(node) { -usual } else { usual };
@@ -222,4 +227,14 @@ fn names(frame: &Frame, room: i32) -> Vec<String> {
             .unwrap_or_else(|| name.chars().take(1).collect())
     };
     whole.iter().map(short).collect()
+}
+
+/// Returns the sender of the message that this record delivers, if another node was asked to send the same message.
+fn unclear_sender(story: &Story, index: usize) -> Option<NodeId> {
+    let records = &story.trace.records;
+    let What::Deliver { indication } = &records[index].what else { return None };
+    let (from, delivered) = (sender(indication)?, message(indication));
+    let from = NodeId::all(story.trace.nodes).find(|it| it.to_string() == from)?;
+    let asks_for_it = |what: &What<Text>| matches!(what, What::Request { request, .. } if request.contains(delivered) && message(request) == delivered);
+    records.iter().any(|it| it.node != from && asks_for_it(&it.what)).then_some(from)
 }
