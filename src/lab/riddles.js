@@ -51,7 +51,18 @@ class RiddlePicture {
         const { paddingLeft, paddingRight } = getComputedStyle(this.#box);
         const room = this.#box.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
         const layout = this.#layouts.find((it) => Number(it.getAttribute("width")) <= room) ?? this.#layouts[this.#layouts.length - 1];
-        if (layout.parentNode !== this.#box) this.#box.replaceChildren(layout);
+        if (layout.parentNode !== this.#box) this.#box.replaceChildren(RiddlePicture.#namesOf(layout), layout);
+    }
+
+    /** Returns a header with the names of the nodes, which stays in view above a long picture. @param {Element} layout */
+    static #namesOf(layout) {
+        const header = Object.assign(document.createElement("div"), { className: "riddle-names", ariaHidden: "true" });
+        for (const name of layout.querySelectorAll(".run-name")) {
+            const copy = Object.assign(document.createElement("span"), { textContent: name.textContent });
+            Object.assign(copy.style, { left: `${name.getAttribute("x")}px`, top: `${name.getAttribute("y")}px` });
+            header.append(copy);
+        }
+        return header;
     }
 
     #words() {
@@ -74,7 +85,7 @@ class RiddlePicture {
         const next = place < 0 ? parts.at(Math.min(by, 0)) : parts[place + by];
         if (!next) return;
         this.#choose(next);
-        next.scrollIntoView({ block: "nearest" });
+        next.scrollIntoView({ block: "center" });
     }
 
     /** Highlights an arrow or an event, and shows its sentences. @param {Element | null} part */

@@ -108,6 +108,10 @@ async function selectingInRiddle(page) {
     await riddle.locator("text.run-packet", { hasText: /^append/ }).first().tap();
     assert.match(await says.innerText(), /sends "append a1\/1.*, term 3[^]*receives/);
     const tapped = await says.innerText();
+    const isInView = (part) => part.evaluate((it) => it.getBoundingClientRect().top >= 0 && it.getBoundingClientRect().bottom <= innerHeight + 1);
+    await riddle.evaluate((figure) => scrollBy({ top: figure.getBoundingClientRect().top + 150, behavior: "instant" }));
+    assert.ok((await riddle.boundingBox()).height > PHONE.height + 200, "neither end of the picture is in view");
+    assert.deepEqual([await isInView(says), await isInView(riddle.locator(".riddle-names"))], [true, true]);
     await riddle.locator(".run-box").press("ArrowRight");
     assert.notEqual(await says.innerText(), tapped);
     assert.match(page.url(), /zoo\/logs/);

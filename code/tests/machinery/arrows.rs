@@ -1,5 +1,5 @@
 //! In every figure, a lost packet heads for its receiver, and no delivered packet crosses the line of a cut. The check
-//! reads only the SVG, where an arrow's tooltip names its receiver.
+//! reads only the SVG, where an arrow's tooltip or the file's transcript names its receiver.
 
 use crate::wording::FOLDERS;
 use std::fs;
@@ -28,10 +28,19 @@ fn next_node(svg: &str, start: f64, end: f64) -> &str {
     names.filter(|it| it.0 > 0.0).min_by(|a, b| a.0.total_cmp(&b.0)).map_or("no node", |it| it.1)
 }
 
-fn faults(svg: &str) -> Vec<String> {
+/// Returns the sentence of an arrow.
+fn sentence<'a>(arrow: &'a str, file: &'a str) -> Option<&'a str> {
+    between(arrow, "<title>", "</title>").next().or_else(|| {
+        let index = between(arrow, "data-index=\"", "\"").next()?;
+        let mut transcript = between(file, "<metadata>", "</metadata>").next()?.lines();
+        transcript.rfind(|line| line.split(' ').next() == Some(index))
+    })
+}
+
+fn faults(svg: &str, file: &str) -> Vec<String> {
     let cuts = paths(svg, "run-cut");
     let fault = |arrow| {
-        let says = between(arrow, "<title>", "</title>").next().unwrap_or_default();
+        let says = sentence(arrow, file).unwrap_or_default();
         // A packet to its own sender is a curve.
         let [x0, y0, x1, y1] = paths(arrow, "run-way").first()?[..] else { return None };
         if arrow.contains("run-cross") {
@@ -62,7 +71,7 @@ fn lost_packets_head_for_their_receivers_and_no_others_cross_a_cut() {
         for svg in between(&text, "<svg", "</svg>") {
             lost += paths(svg, "run-cross").len();
             cuts += paths(svg, "run-cut").len();
-            found.extend(faults(svg).iter().map(|fault| format!("{name}: {fault}")));
+            found.extend(faults(svg, &text).iter().map(|fault| format!("{name}: {fault}")));
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
