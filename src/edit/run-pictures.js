@@ -37,7 +37,7 @@ class RunPictures {
         this.element.dataset.nodes = String(names.length);
         fill(this.element,
             overview.has_board && this.#board,
-            make("figure", { class: "run lab-diagram" }, this.#extent, this.#diagram.box));
+            make("figure", { class: "run lab-diagram" }, this.#extent, make("div", { class: "lab-frame" }, this.#diagram.box, this.#diagram.further)));
     }
 
     /**

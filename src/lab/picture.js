@@ -11,6 +11,9 @@
  */
 
 class LabPicture {
+    /** The number of pixels between an event and the note on it. */
+    static #ABOVE_NOTE = 24;
+
     /** @param {Hands} hands */
     constructor(hands) {
         this.hands = hands;
@@ -384,19 +387,16 @@ class LabPicture {
         }
         if (!says) return;
         parts.sort((a, b) => this.lastOf(a) - this.lastOf(b));
-        // The note for an undrawn event goes at the preceding event; the note for an event that never happens goes at the end.
+        // An undrawn event is shown by the preceding one, and an event that never happens by the end.
         const latest = Math.max(...records);
         const last = parts.findLast((part) => part.matches(".lab-proof, .lab-solved"))
             ?? parts.findLast((part) => records.length === 0 || this.lastOf(part) <= latest);
         if (!last) return;
-        const [event, box, drawn] = [last, this.box, this.box.lastElementChild ?? last].map((part) => part.getBoundingClientRect());
+        // The note stays at the lower edge of the box, from under which the picture can be scrolled out.
         const note = make("p", { class: `lab-culprit${good ? " lab-good" : ""}` }, `${good ? "✓" : "✗"} ${says}`);
-        // If the picture is small, the note goes below it, where it hides nothing.
-        const above = drawn.bottom + 60 < box.bottom ? drawn.bottom : event.bottom + 6;
-        note.style.top = `${above - box.top + this.box.scrollTop}px`;
         this.box.append(note);
         this.reveal(last);
-        this.box.scrollTop += Math.max(0, note.getBoundingClientRect().bottom + 4 - this.box.getBoundingClientRect().bottom);
+        this.box.scrollTop += Math.max(0, last.getBoundingClientRect().bottom + LabPicture.#ABOVE_NOTE - note.getBoundingClientRect().top);
     }
 
     /** Returns the last record that a part of the picture stands for. @param {Element} part */
