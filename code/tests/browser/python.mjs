@@ -216,6 +216,8 @@ export async function testPython(tools) {
                 await page.setViewportSize(viewport);
                 assert.deepEqual(await reportFaults(page, project, counter), []);
             }
+            const enabled = page.locator('.run-view .lab-button[aria-disabled="false"]').first();
+            assert.equal(await enabled.evaluate((it) => getComputedStyle(it).opacity), "1");
             await press(page, "Take over");
             await lab.locator(".lab-culprit").waitFor();
             assert.deepEqual(await measured(lab, ".lab-diagram .run-box > svg", "the lab", counter), []);
