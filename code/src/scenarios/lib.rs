@@ -99,11 +99,11 @@ pub mod rpc;
 mod run;
 mod run_verdict;
 mod seeds;
-#[cfg(feature = "crdt")]
-pub mod settling;
+mod settling;
 #[cfg(feature = "crdt")]
 pub mod shared_data;
-mod shared_guarantees;
+#[cfg(feature = "crdt")]
+pub mod shared_guarantees;
 #[cfg(feature = "spanner")]
 pub mod spanner;
 #[cfg(feature = "replication")]
