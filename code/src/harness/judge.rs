@@ -9,7 +9,7 @@ use crate::{Check, Runs};
 use contract::layer::Time;
 use properties::{Kind, Violation};
 use scenarios::{Circumstances, Waiting};
-use simulator::{Node, TraceOf, What};
+use simulator::{Node, TraceOf, What, World};
 
 /// A run waits for at most this many records, because the Playground has little time.
 const MOST_OF_WAIT: usize = 33_000;
@@ -92,7 +92,7 @@ impl<'a, N: Node> Trial<'a, N> {
         Trial {
             end: player.setup.end(),
             most_records: trace.records.len() + MOST_OF_WAIT,
-            waiting: Waiting::new(Waiting::patience_in(&player.setup.world.network, 0)),
+            waiting: Waiting::new(patience(&player.setup.world)),
             broken: None,
             checks,
             player,
@@ -108,7 +108,7 @@ impl<'a, N: Node> Trial<'a, N> {
     fn play_next_stage(&mut self) -> bool {
         let (world, records) = (&self.player.setup.world, self.trace.records.len());
         let stage = if self.periods_left > 0 {
-            Some((self.end + Waiting::patience_in(&world.network, 0), self.most_records))
+            Some((self.end + patience(world), self.most_records))
         } else {
             self.waiting.next_stage(self.end, records, Waiting::last_slow_timer(world))
         };
@@ -200,4 +200,10 @@ impl Progress {
             self.journal.marked = records;
         }
     }
+}
+
+/// Returns the patience of a run. The links of an ideal service have delays of their own, which may be the longest.
+fn patience<N: Node>(world: &World<N>) -> Time {
+    let slowest = world.links_apart.values().map(|link| link.delay.longest()).max();
+    Waiting::patience_in(&world.network, slowest.unwrap_or(0))
 }
