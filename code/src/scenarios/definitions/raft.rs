@@ -56,7 +56,7 @@ pub fn raft_check_quorum() -> Definition<ReplicatedLog<String, u64>> {
         raft_resignation::deaf_leader_resigns,
         "a leader steps down if it has not heard from a quorum for five seconds"
     );
-    Definition::new("raft-check-quorum", "Raft with CheckQuorum")
+    Definition::new("raft-check-quorum", "Raft with a leader that checks its quorum")
         .owing(crate::raft::log_guarantees())
         .owing(vec![resigns])
         .at_least(5)
