@@ -108,12 +108,10 @@ fn picture(id: &str, window: &Window, medium: Medium) -> String {
 }
 
 fn picture_within(id: &str, window: &Window, medium: Medium, widest: Option<i32>) -> String {
-    let mut layout = Layout::of(window, &METRICS);
-    let shortest = widest.map_or(SHORTEST, |_| SHORTEST_IN_A_BOX);
-    if medium == Medium::Sketch && layout.width < shortest {
-        let more = (shortest - layout.width) / (2 * window.bars.len() as i32 + 1);
-        layout = Layout::of(window, &Metrics { step: METRICS.step + more, ..METRICS });
-    }
+    let mut layout = match medium {
+        Medium::Sketch => stretched(window, widest.map_or(SHORTEST, |_| SHORTEST_IN_A_BOX)),
+        _ => Layout::of(window, &METRICS),
+    };
     let name = |client: u32| match window.names.get(&client) {
         Some(name) if medium == Medium::Sketch => name.clone(),
         _ => window.name(client),
@@ -149,6 +147,13 @@ fn picture_within(id: &str, window: &Window, medium: Medium, widest: Option<i32>
         out += &format!("<text class=\"run-start\" x=\"{MARGIN}\" y=\"{y}\">{line}</text>\n");
     }
     out + "</svg>\n"
+}
+
+/// Returns a layout that has about this width, or more.
+fn stretched(window: &Window, width: i32) -> Layout {
+    let missing = (width - Layout::of(window, &METRICS).width).max(0);
+    let more = missing / (2 * window.bars.len() as i32 + 1);
+    Layout::of(window, &Metrics { step: METRICS.step + more, ..METRICS })
 }
 
 /// Returns the widest layout that keeps to this width, or else the narrowest.
