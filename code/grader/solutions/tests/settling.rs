@@ -27,12 +27,15 @@ fn a_raft_with_a_short_tick_has_less_than_half_of_its_events() {
     assert!(2 * records[1] < records[0], "{records:?}");
 }
 
-/// The node's return causes an election, after which `raft::progress` expects nothing for five seconds.
+/// A follower that has missed many entries catches up slowly, and delivers nothing meanwhile.
 #[test]
 fn a_node_that_catches_up_without_any_news_is_waited_for() {
     let scenario = named("raft/paper/shortest-timeouts");
-    let allow = |run: &Run| scenario.allowed_in(run).without_crashes();
-    let run =
-        Rule::Backlog(300).run((&scenario, &scenario.hunts()), 0, &allow, &mut |_| {}).unwrap();
-    assert_eq!(counts(&scenario, &run).map(|it| it.1), [900, 900]);
+    let (hunts, allow) = (scenario.hunts(), |run: &Run| scenario.allowed_in(run).without_crashes());
+    for (missed, seed) in [75, 300].into_iter().flat_map(|it| (0..5).map(move |seed| (it, seed))) {
+        let run = Rule::Backlog(missed).run((&scenario, &hunts), seed, &allow, &mut |_| {});
+        let [whole, settled] = counts(&scenario, &run.unwrap());
+        assert_eq!(settled.1, whole.1, "{missed} requests, seed {seed}");
+        assert!(missed == 300 || settled.0 < whole.0, "the run with seed {seed} ends early");
+    }
 }
