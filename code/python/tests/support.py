@@ -1,6 +1,7 @@
 """Runs a reader's file as `python3 main.py` does."""
 
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -9,6 +10,8 @@ from pathlib import Path
 
 PYTHON = Path(__file__).resolve().parent.parent
 FIFO = (PYTHON / "projects/fifo-link/solution.py").read_text(encoding="utf-8")
+#: A line by which a slow step shows its progress in a pipe. Whether there is one depends on the machine's speed.
+PROGRESS = re.compile(r"^\d+\. .*: \d+ of \d+ after \d+ s\n", re.MULTILINE)
 
 IS_FULL = "DISTSYS_FULL" in os.environ
 #: Marks the remainder of a sweep, whose sample another test runs at every change.
@@ -41,8 +44,9 @@ class InFolder(unittest.TestCase):
         return self.call([sys.executable, *arguments], typed)
 
     def call(self, command, typed=""):
-        """Returns the exit status and the output. No program, such as cargo, is on the PATH."""
+        """Returns the exit status and the output, apart from `self.progress`. No program is on the PATH."""
         variables = {**os.environ, "PYTHONPATH": str(PYTHON), "PYTHONHASHSEED": "random", "PATH": ""}
         options = {"cwd": self.folder, "env": variables, "shell": isinstance(command, str)}
         done = subprocess.run(command, input=typed, capture_output=True, encoding="utf-8", **options)
-        return done.returncode, done.stdout + done.stderr
+        self.progress = PROGRESS.findall(done.stderr)
+        return done.returncode, done.stdout + PROGRESS.sub("", done.stderr)

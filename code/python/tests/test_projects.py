@@ -171,6 +171,11 @@ class Projects(InFolder):
         ]:
             self.check_workers(code)
 
+    def test_a_slow_step_shows_its_progress_in_a_pipe(self):
+        impatient = "import distsys.terminal\ndistsys.terminal._PLAIN = 0\n"
+        self.main(impatient + FIFO)
+        self.assertIn("1. keeps the order", [line.split(":")[0] for line in self.progress])
+
     def check_workers(self, code):
         self.assertEqual(self.main(code, "--all", "--jobs=1"), self.main(code, "--all", "--jobs=4"))
 
