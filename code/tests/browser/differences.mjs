@@ -54,7 +54,9 @@ async function fromTheFrontPage({ page, url, requests }) {
         await page.locator(".program-run").click();
         await page.locator(".report[data-outcome=broken] .run-view:visible").waitFor();
         await inView(page.locator(".report-headline"));
-        await inView(page.locator(".run-view:visible .lab-diagram .lab-chosen").first());
+        await inView(page.locator(".run-view:visible .lab-board:has(.run-violation)").getByText("bravo", { exact: true }));
+        // On a phone, the diagram is below the board.
+        if (width > 390) await inView(page.locator(".run-view:visible .lab-diagram .lab-chosen").first());
     }
     assert.deepEqual(requests, []);
 }

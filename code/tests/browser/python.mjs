@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { installClock, skipUntil } from "./clock.mjs";
 import { measured, reportFaults } from "./legibility.mjs";
 import { sweep } from "./sweeps.mjs";
+import { Visitor } from "./visitor.mjs";
 
 const solution = (name) => readFileSync(new URL(`../../python/projects/${name}/solution.py`, import.meta.url), "utf8");
 const FIFO = solution("fifo-link");
@@ -213,7 +214,7 @@ export async function testPython(tools) {
             assert.doesNotMatch(await grade(page, solution(project).replace(right, wrong)), /client \d/);
             const counter = { pictures: 0 };
             for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-                await page.setViewportSize(viewport);
+                await new Visitor(page.locator(".run-view")).resize(viewport);
                 assert.deepEqual(await reportFaults(page, project, counter), []);
             }
             const enabled = page.locator('.run-view .lab-button[aria-disabled="false"]').first();

@@ -36,6 +36,10 @@ export async function shownReport(page, program, edits, verdict) {
 const kindOf = ({ what }) => (typeof what === "string" ? what : Object.keys(what)[0]);
 const claimed = (sentence) => VERBS.find(([verb]) => verb.test(sentence.replace(/"[^"]*"/g, "x")))?.[1] ?? "Deliver";
 
+/** Writes the times of a sentence that have minutes in milliseconds, like all others. */
+const inMilliseconds = (sentence) => sentence.replace(/(?:(\d+) h )?(\d+) min ([\d.]+) s\b/g,
+    (_, hours = 0, minutes, seconds) => `${Math.round(1000 * (3600 * hours + 60 * minutes + Number(seconds)))} ms`);
+
 /** Returns the records at a time as a report writes it. */
 function recordsAt({ trace }, time) {
     const tolerance = 0.5 * 10 ** -(time.split(".")[1]?.length ?? 0);
@@ -56,7 +60,7 @@ function isAmong(run, records, sentence) {
 }
 
 function* falseContrast({ run, original }, { says, ...sides }) {
-    const [, time, event] = /([\d.]+) ms: (.*?)\.(?: Your handler.*| The same happens.*| Some effects come.*)?$/.exec(says);
+    const [, time, event] = /([\d.]+) ms: (.*?)\.(?: Your handler.*| The same happens.*| Some effects come.*)?$/.exec(inMilliseconds(says));
     if (!isAmong(run, recordsAt(run, time), event)) yield `no such event: ${says}`;
     const node = subjectOf(run, event);
     for (const [side, of] of [["yours", run], ["original", original]]) {
@@ -76,7 +80,7 @@ function* falseContrast({ run, original }, { says, ...sides }) {
 }
 
 function* falseFault({ run }, fault) {
-    const [, time, sentence] = /^at ([\d.]+) ms (.*)/.exec(fault);
+    const [, time, sentence] = /^at ([\d.]+) ms (.*)/.exec(inMilliseconds(fault));
     const needed = recordsAt(run, time).filter((record) => run.needed.includes(run.trace.records.indexOf(record)));
     if (!isAmong(run, needed, sentence)) yield `the judge has not found that this is needed: ${fault}`;
 }

@@ -237,10 +237,13 @@ async function testReading() {
         const link = page.locator(".why [open] a").first();
         const mutant = (await link.getAttribute("href"))?.split("#")[1];
         await link.click();
-        const picture = page.locator(`#${mutant} ~ figure img`).first();
-        await picture.scrollIntoViewIfNeeded();
-        await page.waitForFunction((one) => /** @type {HTMLImageElement} */ (one).naturalWidth > 0, await picture.elementHandle());
-        assert.match((await picture.getAttribute("src")) ?? "", new RegExp(`/${mutant}\\.svg$`));
+        const riddle = page.locator(`#${mutant} ~ figure`).first();
+        await riddle.scrollIntoViewIfNeeded();
+        await riddle.locator("svg .run-violation").first().waitFor();
+        // The script has replaced the image, so its address is only in the source of the page.
+        const html = await (await page.request.get(page.url())).text();
+        const [, description] = new RegExp(`/${mutant}\\.svg"[^>]* alt="([^"]*)"`).exec(html) ?? [];
+        assert.equal(await riddle.locator("svg").getAttribute("aria-label"), description);
         assert.deepEqual(troubles, []);
     });
 
