@@ -162,12 +162,14 @@ const ABILITIES = {
         await box.getByText(/That is right|Not quite/).waitFor();
         await click(box, "Explore");
     },
-    "compare: two runs stand on one time line, each with its title, and both are in sight": async (box) => {
+    "compare: two runs stand on one time line, each with its title, or else have a switch": async (box) => {
         await new Visitor(box).enter("Compare");
         await more(box);
         const names = await box.locator(".lab-names .run-name").allTextContents();
-        assert.deepEqual(names, [...new Set(names), ...new Set(names)]);
-        assert.equal(await box.locator(".lab-titles strong").count(), 2);
+        const [once, width] = [[...new Set(names)], await box.locator("figure.run .run-box").evaluate((it) => it.clientWidth)];
+        const fitsBoth = width / (2 * once.length) >= 130;
+        assert.deepEqual(names, fitsBoth ? [...once, ...once] : once);
+        assert.equal(await box.locator(fitsBoth ? ".lab-titles strong" : ".lab-switch button").count(), 2);
         const hidden = await box.locator("figure.run .run-box").evaluate((it) => it.scrollWidth - it.clientWidth);
         assert.ok(hidden <= 0, `${hidden} pixels of the picture are off to the side`);
         await click(box, "Explore");
