@@ -38,8 +38,11 @@ export async function retype(box, old, text) {
 
 /** Waits until the middle of an element can be seen, without scrolling to it. @param {Locator} locator */
 export async function inView(locator) {
-    await locator.page().waitForFunction((element) => {
-        const { x, y, width, height } = element?.getBoundingClientRect() ?? new DOMRect();
-        return document.elementsFromPoint(x + width / 2, y + height / 2).some((it) => element?.contains(it));
+    const outcome = await locator.page().waitForFunction((element) => {
+        if (!element?.isConnected) return "replaced";
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return document.elementsFromPoint(x + width / 2, y + height / 2).some((it) => element.contains(it));
     }, await locator.elementHandle());
+    // CodeMirror may replace the element of a line when it draws the line again.
+    if (await outcome.jsonValue() === "replaced") await inView(locator);
 }
