@@ -65,7 +65,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
         for (const id of ["reading-the-pictures", "reading-the-code", "running-the-code"]) {
             await page.goto(`${front}#${id}`, { waitUntil: "commit" });
             await page.waitForURL(`**/reading.html#${id}`);
-            assert.equal(await page.locator(`h2#${id}`).count(), 1, id);
+            await page.locator(`h2#${id}`).waitFor();
         }
     });
 
