@@ -73,12 +73,24 @@ fn a_packet_of_raw_values_is_labelled_with_its_kind() {
         ("AppendEntries(term=3, entries=[])", "append entries"),
         ("1, Proposal B 0: b1", "proposal"),
         ("state [2, 0], [[0, 0], [1, 0]]", "state"),
-        ("(0, 'm1')", "m1"),
+        ("(0, 'm1')", "(0, m1)"),
+        ("('m1', 0)", "(m1, 0)"),
+        ("1, A2", "(1, A2)"),
+        ("('ACK', 3)", "ack"),
         ("[[0, 0], [1, 0]]", "packet"),
         ("m1 ⟨1,0,0⟩", "m1 ⟨1,0,0⟩"),
         ("yes, term 1", "yes, term 1"),
     ] {
         assert_eq!(label_of(packet, 850), label, "{packet}");
+    }
+}
+
+#[test]
+fn a_list_of_named_values_is_not_cut_short() {
+    const REPLY: &str = "t1, t2 = 00.243, t3 = 00.244";
+    for width in (200..600).step_by(20) {
+        let label = label_of(REPLY, width);
+        assert!([REPLY, ""].contains(&label.as_str()), "{label} at {width} pixels");
     }
 }
 

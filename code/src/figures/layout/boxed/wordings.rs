@@ -12,16 +12,39 @@ const LEADING: [&str; 12] =
 /// The keys under which a dictionary of Python names its kind.
 const KIND_KEYS: [&str; 4] = ["'type'", "'kind'", "'op'", "'tag'"];
 
-/// Returns the wordings of a packet, the longest first. Raw values are never among them.
+/// Returns the wordings of a packet, the longest first. It has raw values only if it has no kind.
 pub(super) fn of_packet(label: &str) -> Vec<String> {
     let label = in_one_line(label);
     if !is_raw(&label) {
         return shortened(&label);
     }
+    if let Some(wordings) = of_numbered_message(&label) {
+        return wordings;
+    }
     let Some(kind) = raw_kind(&label) else { return vec!["packet".to_string()] };
     // A text among the values is usually the application's message, by which the reader follows the packet.
     let message = strings(&label).find(|it| as_words(it) != kind);
     message.map(|it| format!("{kind} {it}")).into_iter().chain([kind]).collect()
+}
+
+/// Words a packet that is only a message with a timestamp or a sequence number: `(3, m1)`, and then `m1`.
+fn of_numbered_message(label: &str) -> Option<Vec<String>> {
+    let values = label.trim_matches(['(', ')', '[', ']']).split(", ");
+    let values: Vec<&str> = values.map(|it| it.trim_matches('\'')).collect();
+    let is_number = |it: &str| it.parse::<u64>().is_ok();
+    // Unlike the name of a kind, that of a message ends with a digit.
+    let is_message = |it: &str| {
+        it.starts_with(char::is_alphabetic)
+            && it.ends_with(|c: char| c.is_ascii_digit())
+            && it.chars().all(char::is_alphanumeric)
+    };
+    let message = match values[..] {
+        [number, message] | [message, number] if is_number(number) && is_message(message) => {
+            message
+        }
+        _ => return None,
+    };
+    Some(vec![format!("({})", values.join(", ")), message.to_string()])
 }
 
 /// Returns the wordings of a request, an indication or a note, the longest first.
@@ -65,10 +88,10 @@ fn shortened(label: &str) -> Vec<String> {
     all
 }
 
-/// Returns whether the rest of a label begins with a comma and a single value.
+/// Returns whether the rest of a label begins with a comma and a single value, which may have a name.
 fn continues_a_list(rest: &str) -> bool {
     let next = rest.strip_prefix(", ").and_then(|it| it.split(", ").next());
-    next.is_some_and(|it| !it.contains(' '))
+    next.is_some_and(|it| !it.contains(' ') || it.contains(" = "))
 }
 
 /// Returns the words with which a label begins: `vote?` for `vote in term 1?`, and `m1` for `m1 ⟨1,0⟩`.
@@ -80,7 +103,8 @@ fn kind(label: &str) -> Option<String> {
     while kind.last().is_some_and(|it| LEADING.contains(it)) {
         kind.pop();
     }
-    if kind.is_empty() {
+    // The name before an equals sign is that of a field.
+    if kind.is_empty() && !label.contains(" = ") {
         let is_name = |it: &&str| it.len() > 1 && it.starts_with(char::is_alphabetic);
         kind.extend(all().next().filter(is_name).filter(|it| !LEADING.contains(it)));
     }
