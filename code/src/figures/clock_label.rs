@@ -38,10 +38,8 @@ fn reading(value: &Printed) -> Option<String> {
         let correction = correction.text().to_lowercase();
         return Some(format!("{}: {correction}", span(skew)));
     }
-    let ms = (number(value, "time")? - skew).div_euclid(MS).rem_euclid(60_000);
-    let delay = span(number(value, "delay")?);
-    let t4 = format!("{:02}.{:03}", ms / 1_000, ms % 1_000);
-    Some(format!("t4 = {t4}: δ = {delay}, θ = {}", span(skew)))
+    // An estimate does not contain t4, and one of a broken client does not even imply it.
+    Some(format!("δ = {}, θ = {}", span(number(value, "delay")?), span(skew)))
 }
 
 /// Returns the number in the field with this name.
