@@ -28,7 +28,8 @@ export async function shownReport(page, program, edits, verdict) {
             contrasts: [...report.querySelectorAll(".report-contrast")].map((it) => ({ says: texts("p", it)[0], yours: side(it, "yours"), original: side(it, "original") })),
             faults: texts(".report-faults").flatMap((it) => it.replace(/^.*?: |\.$/g, "").split("; ")).concat(texts(".report-difference > details p")),
             lines: texts(".report-hunk .report-side code").map((line) => line.trim()),
-            picture: texts(".lab-diagram svg").join(" "),
+            arrows: [...Map.groupBy(report.querySelectorAll(".lab-diagram .run-packet"), (it) => it.dataset.index).values()]
+                .map((lines) => lines.map((it) => it.textContent).join(" ")),
         };
     });
 }
@@ -93,16 +94,21 @@ function* falseHeadline({ run }, headline) {
     if (message && run.trace.records.some(isDelivery)) yield `the trace has this delivery: ${headline}`;
 }
 
+/** Returns whether the label of an arrow has the words of a packet, or begins with its kind, which is its first word without a digit. */
+function standsFor(label, packet) {
+    const letters = (text) => text.replace(/\s/g, "");
+    const kind = /\b[a-z]{2,}\b/.exec(packet.toLowerCase())?.[0];
+    return letters(label).includes(letters(packet).slice(0, 20)) || (kind !== undefined && label.split(/\b/)[0].toLowerCase() === kind);
+}
+
 /** Returns what is false or missing in the report on an edit. */
 export function untruths(verdict, edits, report) {
-    const { red, headline, contrasts, faults, lines, picture } = report;
+    const { red, headline, contrasts, faults, lines, arrows } = report;
     const prose = [headline, ...faults, ...contrasts.flatMap(Object.values)].join("\n");
     const isCode = (line) => line && !/^(\/\/|e?print|[})\];,]*$)/.test(line);
     const linesOf = (text) => text.split("\n").map((line) => line.trim());
     const added = edits.flatMap(([, old, text]) => linesOf(text).filter((line) => isCode(line) && !linesOf(old).includes(line)));
-    const letters = (text) => text.replace(/\s/g, "");
     const packet = /^[^:]*: \S+(?: \([^)]*\))? receives (?:a copy of )?"(.*)" from/.exec(contrasts[0]?.says ?? "")?.[1];
-    const isDrawn = !packet || letters(picture).includes(letters(packet).slice(0, 20));
     return [
         ...red.filter((label) => verdict.steps.some(({ name }) => name === label)).map((label) => `a red step has its own name: ${label}`),
         ...falseHeadline(verdict, headline),
@@ -110,6 +116,6 @@ export function untruths(verdict, edits, report) {
         ...faults.flatMap((fault) => [...falseFault(verdict, fault)]),
         ...added.filter((line) => !lines.some((listed) => listed.includes(line))).map((line) => `a changed line is not listed: ${line}`),
         ...(prose.match(/\b[A-Z]\w+ \{ \w+: .{0,20}|\d{13,}/g) ?? []).map((raw) => `a value is raw: ${raw}`),
-        ...(isDrawn ? [] : [`the picture has other words for the packet: ${packet}`]),
+        ...(!packet || arrows.some((label) => standsFor(label, packet)) ? [] : [`the picture has other words for the packet: ${packet}`]),
     ];
 }
