@@ -147,7 +147,9 @@
     /** Draws a participant's writes, vote and state. @param {Ballot} ballot @param {string} name @param {number[]} span */
     const column = (ballot, name, span) => {
         const [{ tx, log }, vote, state] = [ballot, ballot.votes[name], ballot.states[name]];
-        const writes = ballot.written.includes(name) ? ["received", "soft"] : tx ? ["sent", "packet"] : ["not sent"];
+        // A participant that has voted yes has its writes on stable storage.
+        const received = ballot.forgotten?.includes(name) && !ballot.promised.includes(name) ? "lost" : "received";
+        const writes = ballot.written.includes(name) ? [received, "soft"] : tx ? ["sent", "packet"] : ["not sent"];
         const missing = ballot.promised.includes(name) && span[1] > 100 ? "yes, not received" : "missing";
         const silence = log === "undecided" ? ["awaited", "wait"] : log ? [missing, isRash(ballot) ? "bad" : "soft"] : ["not asked"];
         const answer = vote === undefined ? silence : vote ? ["yes", "good"] : ["no", "soft"];

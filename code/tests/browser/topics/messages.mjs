@@ -137,6 +137,7 @@ export const CHECKS = {
             await it.stepTo(/C sends "no/);
             await it.sees(".lab-says", reason);
         }
+        await it.sees(".lab-board", /participant C\s*lost/);
         await it.press("Start again");
         await it.set("transactions", "2");
         await it.set("contended", "1");
