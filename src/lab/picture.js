@@ -152,7 +152,9 @@ class LabPicture {
     offer() {
         const { scrollTop, scrollHeight, clientHeight } = this.box;
         this.further.hidden = scrollHeight <= clientHeight + 8;
-        const says = scrollHeight - scrollTop - clientHeight > 8 ? "▾ Later" : "▴ Start";
+        const isAtEnd = scrollHeight - scrollTop - clientHeight <= 8;
+        this.further.classList.toggle("lab-at-end", isAtEnd);
+        const says = isAtEnd ? "▴ Start" : "▾ Later";
         if (this.further.textContent !== says) fill(this.further, says);
     }
 

@@ -160,6 +160,9 @@ async function earlyCommit(page, verdicts) {
     assert.ok(few > 0 && few < all / 3, `${few} of ${all} packets are drawn`);
     await page.getByLabel("Every event").check();
     assert.ok(await diagram.locator(".run-arrow").count() > few);
+    await diagram.locator(".run-box").evaluate((box) => box.scrollTo(0, box.scrollHeight));
+    const [back, frame] = [await diagram.getByRole("button", { name: "Start" }).boundingBox(), await diagram.locator(".run-box").boundingBox()];
+    assert.ok(back.y + back.height < frame.y + frame.height / 2, "no button covers the last events");
     await page.getByRole("slider").fill("0");
     assert.equal(await board.locator(".run-violation").count(), 0, "nothing is wrong at the start");
 }
