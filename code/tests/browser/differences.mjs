@@ -192,11 +192,10 @@ async function undrawnOrigin(tools) {
     const edit = [LAMPORT_ORDER, "self.time.max(stamp) + 1;", "if from == ctx.me { stamp } else { self.time.max(stamp) + 1 };"];
     const [, time] = /alters the state of \w at ([\d.]+ ms): the timer/.exec(await differenceOf(tools, "lamport_order", [edit]));
     const diagram = tools.page.locator(".run-view:visible .lab-diagram");
+    await tools.page.locator(".report-contrast").getByRole("button", { name: time, exact: true }).click();
     assert.match(await diagram.textContent(), /own 0/);
     await press(tools.page.locator(".report"), "Go to the violation");
     assert.doesNotMatch(await diagram.textContent(), /own 0/);
-    await tools.page.locator(".report-contrast").getByRole("button", { name: time, exact: true }).click();
-    assert.match(await diagram.textContent(), /own 0/);
 }
 
 async function orderAndCrash(tools) {
