@@ -125,14 +125,14 @@ class LabPicture {
         }
     }
 
-    /** Veils what happens after this time, and keeps the edge in view. @param {number} time */
-    curtain(time) {
+    /** Veils what happens after this time, but nothing above `clear` pixels, and keeps the edge in view. @param {number} time */
+    curtain(time, clear = 0) {
         const { heights, drawn, box, seen } = this;
         const next = heights.findIndex(([, at]) => at > time);
         const [above, before] = heights[(next < 0 ? heights.length : next) - 1] ?? [24, 0];
         const [below, after] = heights[next] ?? [above, Infinity];
         const y = Math.round(time === Infinity ? Number(drawn?.getAttribute("height")) + 9
-            : above + 12 + (Math.max(0, below - above - 24) * (time - before)) / (after - before));
+            : Math.max(clear, above + 12 + (Math.max(0, below - above - 24) * (time - before)) / (after - before)));
         if (y === this.veiled) return;
         this.veiled = y;
         this.veil.setAttribute("y", String(y));

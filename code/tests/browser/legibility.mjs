@@ -167,6 +167,15 @@ async function earlyCommit(page, verdicts) {
     assert.equal(await board.locator(".run-violation").count(), 0, "nothing is wrong at the start");
 }
 
+async function wrappedLabel(page, verdicts) {
+    await showVerdict(page, verdicts.find(({ name }) => name.startsWith("fifo_link.")).verdict);
+    await page.locator(".run-view").getByRole("button", { name: "11 ms", exact: true }).click();
+    const lines = page.locator(`${DIAGRAM} .run-told`);
+    assert.deepEqual(await lines.allTextContents(), ["deliver", "alfa"]);
+    const [last, veil] = [await lines.last().boundingBox(), await page.locator(`${DIAGRAM} .lab-curtain`).boundingBox()];
+    assert.ok(last.y + last.height <= veil.y + 1, `the label ends at ${last.y + last.height}, and the veil begins at ${veil.y}`);
+}
+
 async function afterAnOutage(page) {
     const record = (ms, node, what, cause = null) => ({ at: ms * 1e6, node, cause, what });
     const packet = { id: "A>B#1", packet: "Ping" };
@@ -229,5 +238,6 @@ export async function testLegibility({ browser, folder, test, url }) {
     await test("published diagrams: a riddle has the full text of an arrow, by touch and by keyboard", () => onScreen(PHONE, selectingInRiddle));
     await test("published diagrams: two runs that do not fit have a switch, and one table of guarantees", () => onScreen(LAPTOP, comparing));
     await test("published diagrams: a report begins with the culprit on its board, and draws few events", () => onScreen(PHONE, (page) => earlyCommit(page, verdicts)));
+    await test("published diagrams: no line of the current event's label is veiled", () => onScreen(SMALL_PHONE, (page) => wrappedLabel(page, verdicts)));
     await test("published diagrams: times stay readable after a long outage", () => onScreen(PHONE, afterAnOutage));
 }
