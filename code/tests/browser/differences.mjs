@@ -101,7 +101,8 @@ async function falseSentences({ page, programs }) {
         { contrasts: [{ ...contrast, original: 'B delivers Deliver { msg: "bravo" }. ' }] },
         { faults: ["at 1 ms A crashes"] },
         { lines: [] },
-        { picture: "" },
+        { arrows: [] },
+        { arrows: ["bravo, 2"] },
     ]) assert.notDeepEqual(untruths({ ...verdict, run: { needed: [], ...verdict.run } }, [README], { ...report, ...change }), [], JSON.stringify(change));
 }
 
