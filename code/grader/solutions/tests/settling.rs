@@ -36,6 +36,7 @@ fn a_node_that_catches_up_without_any_news_is_waited_for() {
         let run = Rule::Backlog(missed).run((&scenario, &hunts), seed, &allow, &mut |_| {});
         let [whole, settled] = counts(&scenario, &run.unwrap());
         assert_eq!(settled.1, whole.1, "{missed} requests, seed {seed}");
+        assert!(whole.1 >= missed, "only {} deliveries with seed {seed}", whole.1);
         assert!(missed == 300 || settled.0 < whole.0, "the run with seed {seed} ends early");
     }
 }
