@@ -41,7 +41,7 @@ impl<'a> Placer<'a> {
         let mut placer = Placer::new(frame, rows, moments);
         placer.names();
         if !frame.story.annotations.timeless {
-            placer.times();
+            placer.times(moments);
         }
         placer.link_labels(moments);
         placer.fold_labels();
@@ -74,15 +74,13 @@ impl<'a> Placer<'a> {
     }
 
     /// Places the times at the left, as far as they fit.
-    fn times(&mut self) {
+    fn times(&mut self, moments: &[Moment]) {
         let mut gutter = vec![("ms".to_string(), Look::Time, 22)];
-        let mut last: Option<(&String, i32)> = None;
-        let mut starts = self.rows.starts.iter().copied();
-        for equal in self.frame.written.chunk_by(|a, b| a == b) {
-            let (text, y) = (&equal[0], starts.by_ref().take(equal.len()).min().unwrap_or(0));
-            if last.is_none_or(|(before, above)| before != text && y >= above + 14) {
-                gutter.push((text.clone(), Look::Time, y));
-                last = Some((text, y));
+        let mut free = 0;
+        for (at, y) in self.rows.ticks(moments, self.frame.times) {
+            if y >= free {
+                gutter.push((self.frame.times.number(at), Look::Time, y));
+                free = y + 14;
             }
         }
         let missing = |&(y, span): &(i32, _)| (break_text(self.frame.times, span), Look::Break, y);

@@ -4,7 +4,7 @@
 //! shortened.
 
 use super::super::Style;
-use super::super::story::{End, Story};
+use super::super::story::{End, Story, Times};
 use super::COLUMNS;
 use super::measure::LINE;
 use contract::node::{NodeId, Time};
@@ -19,6 +19,8 @@ const STEP: i32 = 15;
 const APART: i32 = 20;
 /// Distance from an event to its first effect.
 const EFFECT: i32 = 8;
+/// Smallest distance from a record to a later time on the axis.
+const CLEAR: i32 = 5;
 /// Smallest vertical distance between sending and receiving a packet.
 const FALL: i32 = 26;
 /// Vertical distance for a packet with the median delay.
@@ -179,6 +181,21 @@ fn distance_of_labels(story: &Story) -> i32 {
 }
 
 impl Rows {
+    /// Returns the times for the axis, with their heights. A time is left out if labels have pushed an earlier record
+    /// down to its height, because that record would seem to happen later than it did.
+    pub(super) fn ticks(&self, moments: &[Moment], times: Times) -> Vec<(Time, i32)> {
+        let (mut starts, mut lowest, mut ticks) = (self.starts.iter().copied(), 0, Vec::new());
+        for equal in moments.chunk_by(|a, b| times.number(a.at) == times.number(b.at)) {
+            let y = starts.by_ref().take(equal.len()).min().unwrap_or(0);
+            if y >= lowest + CLEAR {
+                ticks.push((equal[0].at, y));
+            }
+            let records = equal.iter().flat_map(|moment| &moment.records);
+            lowest = records.map(|record| self.y[record]).fold(lowest, i32::max);
+        }
+        ticks
+    }
+
     /// Moves everything up so that there is no unused space above the first moment.
     fn raised(mut self) -> Self {
         let by = self.starts.iter().min().map_or(0, |highest| highest - TOP);

@@ -21,8 +21,6 @@ pub(super) struct Frame<'a> {
     /// Right edge of the times.
     pub(super) gutter: i32,
     pub(super) times: Times,
-    /// Text of each moment's time.
-    pub(super) written: Vec<String>,
     /// Space to the left of each lifeline, and to the right of the last one.
     gaps: Vec<i32>,
     pub(super) side_texts: BTreeMap<usize, (String, Look)>,
@@ -49,7 +47,6 @@ impl<'a> Frame<'a> {
         let text = |&index: &usize| Some((index, side_text(story, style, index)?));
         let side_texts = moment_of.keys().filter_map(text).collect();
         let times = Times::of(story.trace);
-        let written: Vec<String> = moments.iter().map(|moment| times.number(moment.at)).collect();
         let annotations = &story.annotations;
         let gutter = if annotations.timeless { 0 } else { axis_width(story, moments, times) };
         let is_faded = |flight: &Flight| annotations.faded.contains(&flight.sent);
@@ -74,7 +71,6 @@ impl<'a> Frame<'a> {
             width,
             gutter,
             times,
-            written,
             gaps,
             side_texts,
             arrow_texts,

@@ -1,7 +1,7 @@
 //! Diagrams for a box: they keep to its width, and leave out detail in a fixed order.
 //! `tests/browser/legibility.mjs` measures the real ones in a browser.
 
-use crate::figures::pen::Pen;
+use crate::figures::pen::{Pen, whole};
 use crate::figures::random::random;
 use crate::figures::runs::{all, crowded, hostile};
 use contract::layer::names::{A, B, C};
@@ -43,6 +43,37 @@ fn every_run_keeps_to_its_box_with_all_its_nodes() {
             assert!(width_of(&svg) <= width, "{} pixels in a box of {width}", width_of(&svg));
             assert_eq!(labels(&svg, "run-name").len(), trace.nodes as usize);
         }
+    }
+}
+
+#[test]
+fn no_packet_starts_at_or_below_a_later_time_of_the_axis() {
+    let after = |text: &str, start: &str| -> f64 {
+        let rest = text.split(start).nth(1).unwrap();
+        rest.split(['"', '<', 'L', 'C'])
+            .next()
+            .unwrap()
+            .rsplit(' ')
+            .next()
+            .unwrap()
+            .parse()
+            .unwrap()
+    };
+    // The longer the request's label, the further down its packet starts.
+    for words in 1..=4 {
+        let mut pen = Pen::new(2);
+        pen.ask(1, A, B, &"alfa ".repeat(words));
+        let id = pen.send(1, A, B, "Data");
+        pen.deliver(2, B, A, "bravo");
+        pen.receive(11, id);
+        let svg = drawn(&pen.trace, &whole(), 320);
+        let ways = svg.lines().filter(|line| line.contains("class=\"run-way\""));
+        let sent = ways.map(|way| after(way, "d=\"M")).reduce(f64::max).unwrap();
+        let times = svg.lines().filter(|line| line.starts_with("<text class=\"run-time"));
+        let is_later = |line: &&str| line.contains(">2<") || line.contains(">11<");
+        // The baseline of a time is 4 pixels below its middle.
+        let first = times.filter(is_later).map(|it| after(it, " y=\"") - 4.0).reduce(f64::min);
+        assert!(sent < first.unwrap(), "a packet of 1 ms starts at {sent} in {svg}");
     }
 }
 

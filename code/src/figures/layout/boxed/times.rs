@@ -35,14 +35,12 @@ pub(super) fn place(placer: &mut Placer, moments: &[Moment]) {
     if moments.first().is_some_and(|first| first.at < LONG) {
         put("ms".to_string(), Look::Time, 22);
     }
-    let mut starts = rows.starts.iter().copied();
     let (mut last, mut free) = (None, 0);
-    for equal in moments.chunk_by(|a, b| frame.times.number(a.at) == frame.times.number(b.at)) {
-        let y = starts.by_ref().take(equal.len()).min().unwrap_or(0);
-        let text = instant(frame, equal[0].at, last);
+    for (at, y) in rows.ticks(moments, frame.times) {
+        let text = instant(frame, at, last);
         let below = y + overhang(&text) + LINE - 2;
         if y >= free && put(text, Look::Time, y) {
-            (last, free) = (Some(equal[0].at), below);
+            (last, free) = (Some(at), below);
         }
     }
     for &(y, span) in &rows.breaks {
