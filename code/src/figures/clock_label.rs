@@ -17,7 +17,7 @@ fn packet(value: &Printed) -> Option<String> {
     };
     let t1 = second("t1")?;
     Some(match (second("t2"), second("t3")) {
-        (Some(t2), Some(t3)) => format!("t1, {t2}, {t3}"),
+        (Some(t2), Some(t3)) => format!("{t1}, {t2}, {t3}"),
         _ => t1,
     })
 }

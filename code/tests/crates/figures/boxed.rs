@@ -118,7 +118,7 @@ fn a_packet_of_raw_values_is_labelled_with_its_kind() {
 
 #[test]
 fn a_list_of_named_values_is_not_cut_short() {
-    const REPLY: &str = "t1, t2 = 00.243, t3 = 00.244";
+    const REPLY: &str = "t1 = 00.230, t2 = 00.243, t3 = 00.244";
     for width in (200..600).step_by(20) {
         let label = label_of(REPLY, width);
         assert!([REPLY, ""].contains(&label.as_str()), "{label} at {width} pixels");
