@@ -11,6 +11,7 @@
      * @property {string[]} [forgotten] those of them that have crashed since
      * @property {string[]} promised the participants that have voted yes
      * @property {Record<string, boolean>} votes those that reached the coordinator before it decided
+     * @property {string[]} [late] the participants whose vote reached it afterwards
      * @property {Record<string, string>} states each participant's state on stable storage
      * @property {string} [log] the coordinator's state on stable storage
      * @property {string} [why] what the coordinator did or saw that made it abort
@@ -39,6 +40,7 @@
         if (kind === "Crash" && node === COORDINATOR) return [...ballots.values()].findLast((it) => doubters(it).length > 0);
         const ballot = ballots.get((kind === "Lose" ? cause?.value : value)?.[0]);
         if (kind === "Receive" && value.is === "Vote" && ballot?.log === "undecided") ballot.votes[details.id[0]] = value[1];
+        else if (kind === "Receive" && value.is === "Vote" && ballot) (ballot.late ??= []).push(details.id[0]);
         if (kind === "Receive" && node >= FIRST_PARTICIPANT && details.id[0] === "A") ballot?.written.push(name);
         if (kind !== "Store" || !ballot) return ballot;
         if (value.is === "Asked") ballot.log = "undecided";
@@ -150,7 +152,8 @@
         // A participant that has voted yes has its writes on stable storage.
         const received = ballot.forgotten?.includes(name) && !ballot.promised.includes(name) ? "lost" : "received";
         const writes = ballot.written.includes(name) ? [received, "soft"] : tx ? ["sent", "packet"] : ["not sent"];
-        const missing = ballot.promised.includes(name) && span[1] > 100 ? "yes, not received" : "missing";
+        const unheard = ballot.promised.includes(name) && span[1] > 100 ? "yes, not received" : "missing";
+        const missing = ballot.late?.includes(name) ? "too late" : unheard;
         const silence = log === "undecided" ? ["awaited", "wait"] : log ? [missing, isRash(ballot) ? "bad" : "soft"] : ["not asked"];
         const answer = vote === undefined ? silence : vote ? ["yes", "good"] : ["no", "soft"];
         return [labText(span[0] + span[1] / 2, 14, span[1] > 100 ? `participant ${name}` : name, { bold: true }),

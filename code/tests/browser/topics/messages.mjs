@@ -151,6 +151,7 @@ export const CHECKS = {
         await endsWith(it, /T1: abort\. C is committed\. D is aborted/, /committed at C but aborted at D/);
         await it.press("A majority is enough");
         await it.sees(".lab-says", /committed at C and D but aborted at E/);
+        await it.sees(".lab-board", /too late/);
     },
 };
 
