@@ -1,8 +1,10 @@
 //! Plays the unedited algorithm in the runs of the edited one. The page compares the two recordings.
 
+use distsys::layer::NodeId;
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::{Budget, Method, Search};
-use distsys::sim::{Text, Trace};
+use distsys::sim::hand::PendingEvent;
+use distsys::sim::{Move, Text, Trace};
 
 /// Returns the unedited counterpart of a scenario, if there is one.
 pub type Original = fn(&Scenario) -> Option<Scenario>;
@@ -16,6 +18,46 @@ const RECORDS_OF_A_RUN: usize = 2_000;
 /// Returns the course's scenario of the same name.
 pub fn of_the_course(edited: &Scenario) -> Option<Scenario> {
     scenarios().into_iter().find(|it| it.name == edited.name)
+}
+
+/// Returns the run in which the original gets what the edited scenario gets in `run`, of which this many records are shown.
+///
+/// A placement may ignore a parameter, as that of Raft with its own options does. Shrinking lowers such a parameter as far
+/// as it goes. Only the original would obey it, and the report would blame the difference on the reader's edit.
+pub(super) fn without_ignored_parameters(
+    edited: &Scenario,
+    run: &Run,
+    records: usize,
+) -> Result<Run, String> {
+    let effects = Effects::of(edited, run, records)?;
+    let mut run = run.clone();
+    for parameter in edited.parameters {
+        let mut without = run.clone();
+        let was_set = without.parameters.remove(parameter.name).is_some();
+        if was_set && Effects::of(edited, &without, records).is_ok_and(|it| it == effects) {
+            run = without;
+        }
+    }
+    Ok(run)
+}
+
+/// The parts of a run in which its parameters can show.
+#[derive(PartialEq)]
+struct Effects {
+    first_states: Vec<Option<String>>,
+    planned: Vec<PendingEvent>,
+    trace: Trace<Text>,
+}
+
+impl Effects {
+    fn of(scenario: &Scenario, run: &Run, records: usize) -> Result<Self, String> {
+        let nodes = NodeId::all(scenario.parameters(&run.parameters)?.nodes());
+        let mut world = scenario.open(run)?;
+        let first_states = nodes.map(|node| world.state(node)).collect();
+        let planned = world.pending();
+        while world.records() < records && world.play(Move::Next).is_ok() {}
+        Ok(Effects { first_states, planned, trace: world.trace() })
+    }
 }
 
 /// Plays runs of every method in both scenarios. Returns their number if each has the same trace in both.

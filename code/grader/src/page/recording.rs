@@ -1,5 +1,6 @@
 //! Turns a run into the data from which a page draws it.
 
+use super::original::without_ignored_parameters;
 use super::output::{Accident, JudgedRun, Place};
 use super::printing;
 use crate::report::cause::{self, Broken, Details, Edited};
@@ -107,6 +108,7 @@ pub(super) fn of_original(
     records: usize,
     guarantee: &str,
 ) -> Result<Recording, String> {
+    let run = &without_ignored_parameters(scenario, run, records)?;
     let until = played(scenario, run, records)?.now();
     let report = run.verdict(original)?.report_as_planned(original);
     let remark = report
@@ -322,4 +324,44 @@ fn is_paused(node: NodeId, records: &[Record<Text>]) -> bool {
     let mut own = records.iter().filter(|it| it.node == node).map(|it| &it.what);
     own.rfind(|what| matches!(what, What::Pause | What::Resume | What::Crash { .. }))
         == Some(&What::Pause)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::of_the_course;
+    use distsys::raft::{Extended, Options};
+    use distsys::scenarios::raft::practical_as_built;
+
+    const RECORDS: usize = 300;
+
+    /// Checks that the original is recorded exactly as a scenario without any edit is.
+    fn assert_same_as_original(unedited: &Scenario, run: &Run) {
+        let original = of_the_course(unedited).unwrap();
+        let trace = run.played_trace(unedited).unwrap();
+        let edited = edited(unedited, run, RECORDS).unwrap();
+        let own = described(unedited, &edited, run, trace, RECORDS).unwrap().run;
+        let other = of_original((unedited, &original), run, RECORDS, "").unwrap().run;
+        assert!(!own.states.is_empty());
+        assert!(other.states.starts_with(&own.states), "the states differ");
+        assert!(other.trace.records.starts_with(&own.trace.records), "the traces differ");
+    }
+
+    #[test]
+    fn the_original_ignores_the_parameters_that_the_placement_ignores() {
+        let as_built = practical_as_built("raft-practical", |n, members| {
+            let options = Options { window: 2, batch: 3, ..Options::all() };
+            Extended::new(n).with_members(members).with(options)
+        });
+        let run = Run::new(&as_built, 1).with("window", 0).with("batch", 0).with("prevote", 0);
+        assert_same_as_original(&as_built, &run.with("members", 2).with("workload", 1));
+    }
+
+    #[test]
+    fn the_original_obeys_the_parameters_that_the_placement_obeys() {
+        let all = distsys::scenarios::scenarios();
+        let scenario = all.iter().find(|it| it.name == "raft-practical").unwrap();
+        let run = Run::new(scenario, 1).with("window", 0).with("batch", 0).with("prevote", 0);
+        assert_same_as_original(scenario, &run.with("nodes", 2).with("workload", 1));
+    }
 }
