@@ -102,7 +102,8 @@ class LabPicture {
         const end = this.seen.top + this.seen.height + 20;
         const parts = svg.match(/<g [^]*?<\/g>\n|.+\n/g) ?? [];
         this.ends = new Map([...svg.matchAll(/<g [^>]*data-index="(\d+)" data-end="(\d+)"/g)].map(([, record, end]) => [record, end]));
-        const isNear = parts.map((part) => !(labTop(part) > end) || part.includes('class="run-name'));
+        // The header copies the names and the unit of time at once, even if the picture is not in view yet.
+        const isNear = parts.map((part) => !(labTop(part) > end) || /class="run-name|>ms</.test(part));
         // The first part is the `<svg>` tag itself.
         const far = parts.flatMap((part, place) => (isNear[place] ? [] : [/** @type {[number, string]} */ ([place - 1, part])]));
         return [parts.filter((_, place) => isNear[place]).join(""), far];
@@ -225,11 +226,12 @@ class LabPicture {
         this.veil.before(words);
     }
 
-    /** Creates a header with the nodes' names, which stays visible when the picture scrolls. @param {Element} drawn */
+    /** Creates a header with the nodes' names and the unit of time, which stays visible when the picture scrolls. @param {Element} drawn */
     namesOf(drawn) {
         const [width, height] = [drawn.getAttribute("width") ?? "", "30"];
         const head = /** @type {Element} */ (drawn.cloneNode());
-        const names = [...drawn.querySelectorAll(".run-name")].map((name) => name.cloneNode(true));
+        const unit = [...drawn.querySelectorAll(".run-time")].filter((time) => time.textContent === "ms");
+        const names = [...drawn.querySelectorAll(".run-name"), ...unit].map((name) => name.cloneNode(true));
         for (const name of ["role", "aria-labelledby"]) head.removeAttribute(name);
         for (const [name, value] of Object.entries({ width, height, viewBox: `0 0 ${width} ${height}` })) head.setAttribute(name, value);
         head.append(...names);

@@ -54,11 +54,13 @@ class RiddlePicture {
         if (layout.parentNode !== this.#box) this.#box.replaceChildren(RiddlePicture.#namesOf(layout), layout);
     }
 
-    /** Returns a header with the names of the nodes, which stays in view above a long picture. @param {Element} layout */
+    /** Returns a header with the names of the nodes and the unit of time, which stays in view above a long picture. @param {Element} layout */
     static #namesOf(layout) {
         const header = Object.assign(document.createElement("div"), { className: "riddle-names", ariaHidden: "true" });
-        for (const name of layout.querySelectorAll(".run-name")) {
+        const unit = [...layout.querySelectorAll(".run-time")].filter((time) => time.textContent === "ms");
+        for (const name of [...layout.querySelectorAll(".run-name"), ...unit]) {
             const copy = Object.assign(document.createElement("span"), { textContent: name.textContent });
+            copy.classList.toggle("riddle-unit", unit.includes(name));
             Object.assign(copy.style, { left: `${name.getAttribute("x")}px`, top: `${name.getAttribute("y")}px` });
             header.append(copy);
         }

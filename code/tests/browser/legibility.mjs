@@ -101,6 +101,20 @@ function labsIn(folder) {
     return pages.flatMap((file) => names(file).map((name) => ({ path: file.replace(/\.html$/, ""), name })));
 }
 
+async function unitInHeaders(page) {
+    // The verdict on the suggested edit is recorded.
+    await page.route(/play\.rust-lang\.org/, (route) => route.abort());
+    await page.goto("index.html");
+    await page.getByRole("link", { name: /Break it/ }).first().click();
+    await page.getByRole("button", { name: "Run", exact: true }).first().click();
+    await page.locator(".report .lab-names").waitFor();
+    assert.deepEqual(await page.locator(".report .lab-names text").allTextContents(), ["A", "B", "ms"]);
+    await page.goto("zoo/clocks.html#ntp-wrong-sign");
+    const header = page.locator("#ntp-wrong-sign ~ figure").first().locator(".riddle-names");
+    await header.waitFor();
+    assert.deepEqual(await header.locator("span").allTextContents(), ["A", "B", "ms"]);
+}
+
 async function selectingInRiddle(page) {
     await page.goto("zoo/logs.html#raft-commits-old-terms");
     const riddle = page.locator("#raft-commits-old-terms ~ figure").first();
@@ -236,6 +250,7 @@ export async function testLegibility({ browser, folder, test, url }) {
     }
     await test("published diagrams: each kind of fault is noticed", () => onScreen(LAPTOP, noticing));
     await test("published diagrams: a riddle has the full text of an arrow, by touch and by keyboard", () => onScreen(PHONE, selectingInRiddle));
+    await test("published diagrams: the header of a report or a riddle repeats the unit of time that it covers", () => onScreen(PHONE, unitInHeaders));
     await test("published diagrams: two runs that do not fit have a switch, and one table of guarantees", () => onScreen(LAPTOP, comparing));
     await test("published diagrams: a report begins with the culprit on its board, and draws few events", () => onScreen(PHONE, (page) => earlyCommit(page, verdicts)));
     await test("published diagrams: no line of the current event's label is veiled", () => onScreen(SMALL_PHONE, (page) => wrappedLabel(page, verdicts)));
