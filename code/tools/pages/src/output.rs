@@ -1,6 +1,5 @@
 //! Answers mdBook ([`preprocess`]), and writes the files that the pages load.
 
-mod beside;
 pub mod cards;
 pub mod chapters;
 mod dead_links;
@@ -16,4 +15,6 @@ mod prose;
 pub mod pyodide;
 pub mod refusals;
 pub mod settings;
+mod stage;
 pub mod theme;
+mod turns;

@@ -6,7 +6,7 @@ use std::fs;
 use anyhow::{Context as _, Result};
 use snippets::run_buttons::FOLDER;
 
-use super::beside::Written;
+use super::stage::Written;
 use crate::index::outline::Outline;
 use crate::index::public::{Files, Publication, exposed};
 use crate::index::withheld::Withheld;

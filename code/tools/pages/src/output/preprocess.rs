@@ -23,8 +23,8 @@ use snippets::passes::Passes;
 use super::chapters::StandIns;
 use super::settings::Settings;
 use super::{
-    beside, cards, chapters, dead_links, exercise, notice, previews, prose, pyodide, refusals,
-    theme,
+    cards, chapters, dead_links, exercise, notice, previews, prose, pyodide, refusals, stage,
+    theme, turns,
 };
 use crate::index::outline::{self, Outline};
 use crate::index::public::Publication;
@@ -233,9 +233,9 @@ fn write_beside(
     let is_stock = keys[refusals::REMOVES_FILES] != true;
     let source = is_stock.then(|| pyodide::Source::of(&pyodide::setting()));
     pyodide::add(outline.cache(), source.as_ref(), &mut files)?;
-    beside::wait_for_turn(project, settings, source.as_ref(), is_served(config))?;
+    turns::wait_for_turn(project, settings, source.as_ref(), is_served(config))?;
     include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
-    beside::write(project, &files, keys[ONLY].is_null())
+    stage::write(project, &files, keys[ONLY].is_null())
 }
 
 fn outline_for<'a>(

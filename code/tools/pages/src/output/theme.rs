@@ -12,7 +12,7 @@ use notes::hash::sha256;
 use notes::problem::Problem;
 use serde_json::Value;
 
-use crate::output::beside;
+use crate::output::stage;
 use crate::paths::HEAD;
 use crate::steps::Files;
 
@@ -56,7 +56,7 @@ pub(crate) fn write(
     }
     let path = project.root().join(HEAD);
     if !path.exists() || fs::read_to_string(&path).is_ok_and(|old| is_generated(&old)) {
-        beside::update(&path, signed(&head).as_bytes()).context(HEAD)?;
+        stage::update(&path, signed(&head).as_bytes()).context(HEAD)?;
     } else {
         let what = format!(
             "this file has your text, so the link previews and the folder {OWN} are not added to it, and git ignores \

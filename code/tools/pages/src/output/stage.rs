@@ -1,8 +1,6 @@
 //! The files that pages load and the preprocessor makes: cards, bundles and pictures. A preprocessor cannot write into
 //! the site, so they are in `src/bundles`, from where mdBook copies them. Git ignores that folder.
 
-mod turns;
-
 use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::path::Path;
@@ -16,7 +14,6 @@ use walkdir::WalkDir;
 use crate::cache::replace;
 use crate::output::{cards, prose};
 use crate::steps::Files;
-pub(crate) use turns::wait_for_turn;
 
 /// The names of the files that builds have written to the folder. mdBook copies no file that ends in `.md`.
 const RECORD: &str = ".written.md";
