@@ -62,12 +62,10 @@ jobs:
           DISTSYS_PYODIDE: ${{ vars.DISTSYS_PYODIDE || 'required' }}
       # The API documentation, which has no sources if solutions are hidden.
       - run: cargo book doc
-        env:
-          DISTSYS_SOLUTIONS: ${{ vars.DISTSYS_SOLUTIONS }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: code/target/book
-          # The build has removed all dot-files but those that pages and hosts need.
+          # The site has only the dot-files that pages use or book.toml names.
           include-hidden-files: true
       - id: deployment
         uses: actions/deploy-pages@v5

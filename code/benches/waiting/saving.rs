@@ -13,8 +13,9 @@ use benches::{Figure, Section, Wanted, by_turns};
 const MOST: f64 = 1.5;
 const ROUNDS: usize = 5;
 const OWN_PAGES: usize = 500;
-/// The variable with which mdBook does not start our preprocessor.
-const WITHOUT: (&str, &str) = ("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", "[]");
+/// The variables with which mdBook reads the pages itself, and does not start our preprocessor.
+const WITHOUT: [(&str, &str); 2] =
+    [("MDBOOK_BOOK__SRC", "src"), ("MDBOOK_PREPROCESSOR__NOTEBOOK__RENDERERS", "[]")];
 
 /// A function that changes one word in a clone, and returns the new one.
 type Save<'a> = &'a dyn Fn(&Clone) -> Result<String, String>;
@@ -39,7 +40,7 @@ pub(crate) fn measure() -> Result<(), String> {
             let name = format!("{notebook}: `mdbook {command}`");
             let floor = format!("{name}, the floor");
             let contestants = vec![
-                (&*floor, measure(&plain, &[WITHOUT], &save)?),
+                (&*floor, measure(&plain, &WITHOUT, &save)?),
                 (&*name, measure(&ours, &[], &save)?),
             ];
             section.figures.extend(by_turns("CPU s", ROUNDS, contestants));
@@ -126,7 +127,7 @@ fn add_own_pages(ours: &Clone, plain: &Clone) -> Result<(), String> {
     let written =
         (0..OWN_PAGES).try_for_each(|number| write(ours, number).and(write(plain, number)));
     written.map_err(|error| error.to_string())?;
-    ours.book(&["import", "src/notes"])?;
+    ours.book(&["import", "--all", "src/notes"])?;
     let [from, to] = [ours, plain].map(|clone| clone.root().join("src/SUMMARY.md"));
     fs::copy(from, to).map(drop).map_err(|error| error.to_string())
 }

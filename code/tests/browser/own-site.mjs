@@ -44,7 +44,7 @@ function publisher(root) {
 
 /** Builds a copy of the notebook in a folder, and returns the folder of its site. */
 function build(root, copy, { dropped, options }) {
-    const filter = (path) => !["target", "node_modules", "bundles", ".git"].includes(basename(path));
+    const filter = (path) => !["target", "node_modules", ".git"].includes(basename(path));
     cpSync(root, copy, { recursive: true, filter });
     const summary = join(copy, "src/SUMMARY.md");
     let lines = readFileSync(summary, "utf8").split("\n").filter((line) => !dropped.test(line));

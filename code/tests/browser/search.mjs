@@ -96,8 +96,4 @@ export async function testSearch({ browser, test, folder, url }) {
     });
     for (const [name, body] of Object.entries(TESTS)) await at(name, url, body);
     await at("loads at most 2 MB from disk", `${pathToFileURL(folder).href}/`, TESTS["loads at most 2 MB"]);
-    await at("works without the preprocessor's files", url, async (page) => {
-        await page.route("**/bundles/*", (route) => route.abort());
-        assert.match((await ask(page, "read repair"))[0], /5\.2-quorums/);
-    });
 }

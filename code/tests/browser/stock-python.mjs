@@ -13,7 +13,7 @@ const VIOLATION = /(commits|aborts) the swap/;
 /** Returns a copy of the notebook with one problem, and a function that builds it with a value of DISTSYS_PYODIDE. */
 function smallNotebook(root) {
     const copy = mkdtempSync(join(tmpdir(), "stock-python-"));
-    const filter = (path) => !["target", "node_modules", "bundles", ".git"].includes(basename(path));
+    const filter = (path) => !["target", "node_modules", ".git"].includes(basename(path));
     cpSync(root, copy, { recursive: true, filter });
     writeFileSync(join(copy, "src/SUMMARY.md"), `- [Problem](${PROBLEM}.md)\n`);
     // The copy has an empty target folder, so it borrows the compiled preprocessor.

@@ -1,13 +1,16 @@
-//! `cargo book import`: brings a folder of notes into the notebook, and lists its pages in SUMMARY.md.
+//! `cargo book import`: mirrors a folder of notes in the notebook, and lists its public pages in
+//! SUMMARY.md.
 
 mod copy;
 mod doubts;
 mod next;
 mod opting_in;
+mod original;
 mod out_of_git;
 mod overview;
 mod questions;
 mod record;
+mod renames;
 mod selection;
 mod settings;
 mod sites;
@@ -23,82 +26,179 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result, bail};
 use front::course::{is_of_the_course, listed_pages};
+use front::files::update;
 use front::project::{Project, clean, is_folder_of_a_tool};
 use pages::index::imported::{HAS_PRIVATE_PAGES, Imported, PLAIN_BLOCKS_ARE_TEXT};
 use pages::index::public::held_back::HeldBack;
-use pages::index::public::{Commit, Names, exposed};
+use pages::index::public::{Commit, Names, exposed, marked};
 use snippets::run_buttons::FOLDER;
 
-pub use questions::{Ask, in_terminal};
+use opting_in::Signs;
+pub use questions::{Ask, Consent, in_terminal};
+use record::Hashes;
 
 /// The folders that hold no notes, and are too large to be searched for any.
 const SKIPPED: [&str; 2] = [".git", "node_modules"];
 /// The notebook's folders below `src/` that have no page.
 const TAKEN: [&str; 3] = [FOLDER, "lab", "review"];
 
-/// Imports a folder, and returns the lines of a report. A folder outside `src/` is copied there first.
-///
-/// If some of its pages opt in, the others are listed only with `lists_all`.
-pub fn run(project: &Project, folder: &Path, lists_all: bool) -> Result<Vec<String>> {
-    run_asking(project, folder, lists_all, &mut |_, _| Ok(true))
+/// One import. Its files are named by their paths below the imported folder.
+struct Import<'a> {
+    project: &'a Project,
+    /// The real path of that folder.
+    from: PathBuf,
+    /// The path below `src/` that its pages get.
+    name: String,
+    /// Whether they are there already, so that nothing is copied.
+    is_inside: bool,
+    report: Vec<String>,
 }
 
-/// Like [`run`], but lists the pages of a new folder only if `ask` agrees.
-pub fn run_asking(
-    project: &Project,
-    folder: &Path,
-    lists_all: bool,
-    ask: &mut Ask<'_>,
-) -> Result<Vec<String>> {
+/// Imports a folder, and returns the lines of a report. A folder outside `src/` is copied there first.
+pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec<String>> {
     let (from, name, is_inside) = find(project, folder)?;
     if !is_inside {
         refuse_taken(project, &name)?;
     }
     // Nothing is copied unless git can be asked which of it a commit would get.
     Commit::of(&project.src())?;
-    let (before, mut report) = (listed_in(project, &name)?, Vec::new());
-    let held_back = if lists_all {
-        opting_in::record(project, &name, false)?;
-        questions::forget(project, &name)?;
-        BTreeSet::new()
-    } else {
-        let pages = if is_inside {
-            opting_in::public_pages(
-                &from,
-                &mut names_anew(project, &name)?,
-                &format!("src/{name}/"),
-            )?
-        } else {
-            opting_in::public_pages(&from, &mut Names::new(&from), "")?
-        };
-        let mut others: BTreeSet<_> = pages.iter().map(|(page, _)| page.clone()).collect();
-        let mut held_back = opting_in::held_back(project, &from, &name, pages, &mut report)?;
-        others.retain(|page| !held_back.contains(page));
-        held_back.extend(questions::declined(project, &name, &others, ask, &mut report)?);
-        held_back
-    };
-    let copied =
-        if is_inside { Ok(()) } else { copy::run(project, &from, &name, &held_back, &mut report) };
-    let listed = copied.and_then(|()| list(project, &name, &held_back, &mut report));
+    let (before, old) = (listed_in(project, &name)?, HeldBack::read(project.root())?);
+    let mut import = Import { project, from, name, is_inside, report: Vec::new() };
+    let mut ignored = BTreeSet::new();
+    let listed = import.bring_in(consent, &mut ignored).and_then(|public| import.list(&public));
+    let Import { from, name, mut report, .. } = import;
+
     // Private pages may have been copied before a failure.
-    let record = out_of_git::update(project, &name, &mut report)?;
+    let record = out_of_git::update(project, &name, (old, ignored), &mut report)?;
     note_folder(project, &name, before.is_empty(), &record)?;
+    report.extend(marked::keep_from_git(project).err().map(|error| format!("warning: {error:#}")));
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
-    let next = if listed.is_ok() { next::lines(project, &name, &record) } else { Vec::new() };
-    let ending =
-        [next, exposed::warnings(project)?, overview::lines(project, &name, &before, &record)?]
-            .concat();
+    report.extend(if listed.is_ok() { next::lines(project, &name, &record) } else { Vec::new() });
+    report.extend(exposed::warnings(project)?);
+    report.extend(overview::lines(project, &name, &before, &record)?);
     if let Err(error) = listed {
-        bail!("{}", [vec![format!("{error:#}")], report, ending].concat().join("\n"));
+        bail!("{}", [vec![format!("{error:#}")], report].concat().join("\n"));
     }
-    report.extend(ending);
-    if !is_inside
-        && let Err(error) = withdrawn::refuse_public_copies(project, &from, &name, &held_back)
-    {
+    if !is_inside && let Err(error) = withdrawn::refuse_shown_comments(project, &from, &name) {
         bail!("{error:#}\nApart from that, the import is complete:\n{}", report.join("\n"));
     }
     Ok(report)
+}
+
+impl Import<'_> {
+    /// Decides on the pages, brings their copies up to date, and returns the public ones. Adds to
+    /// `ignored` the files that these need although the notes' own rules keep them from git.
+    fn bring_in(
+        &mut self,
+        consent: Consent<'_>,
+        ignored: &mut BTreeSet<String>,
+    ) -> Result<BTreeSet<String>> {
+        let is_for_all = matches!(consent, Consent::All);
+        let (project, from) = (self.project, self.from.clone());
+        if self.is_inside {
+            let signs = Signs::read(self, is_for_all)?;
+            return self.decide(signs, consent);
+        }
+        record::update(project, &from, |hashes| {
+            let mut signs = Signs::read(self, is_for_all)?;
+            let moved_here = renames::follow(self, &mut signs, hashes)?;
+            withdrawn::unlist(self, &signs, hashes)?;
+            signs.add_own_pages(self, hashes)?;
+            let public = self.decide(signs, consent)?;
+            let mut selection = selection::files(self, &public)?;
+            selection.files.retain(|file| !moved_here.contains(file));
+            ignored.extend(selection.ignored.iter().map(|file| self.below_src(file)));
+            copy::run(self, &selection, hashes)?;
+            withdrawn::remove_copies(self, &selection, hashes)?;
+            Ok(public)
+        })
+    }
+
+    /// Returns the pages that are listed already, that opt in, or to which the owner says yes.
+    fn decide(&mut self, signs: Signs, consent: Consent<'_>) -> Result<BTreeSet<String>> {
+        let mut public = self.listed()?;
+        self.report.extend(signs.report(&public));
+        public.retain(|page| !signs.private.contains(page));
+        let new = signs.open.into_iter().filter(|(page, _)| !public.contains(page)).collect();
+        public.extend(questions::accepted(self, &new, consent)?);
+        Ok(public)
+    }
+
+    /// Adds the new `public` pages to SUMMARY.md.
+    fn list(&mut self, public: &BTreeSet<String>) -> Result<()> {
+        let (project, name, src) = (self.project, &self.name, self.project.src());
+        let Some(root) = tree::read(project, name, public, &mut self.report)? else {
+            return self.refuse_empty();
+        };
+        let before = listed_pages(project).map_err(Error::msg)?;
+        let old = change_summary(project, |old| summary::with(old, &root))?;
+        let retitled = summary::with_other_titles(&old, &root).join(", src/");
+        if !retitled.is_empty() {
+            self.report.push(format!(
+                "These pages are published under their titles in SUMMARY.md, which differ from their own: src/{retitled}."
+            ));
+        }
+        for page in before.iter().filter(|page| !src.join(page).exists()) {
+            self.report
+                .push(format!("warning: src/{page} is gone: remove its line from src/SUMMARY.md"));
+        }
+        self.report.push(match listed_pages(project).map_err(Error::msg)?.len() - before.len() {
+            0 => format!("src/{name} has no new page."),
+            1 => format!("src/SUMMARY.md lists one more page of src/{name}."),
+            more => format!("src/SUMMARY.md lists {more} more pages of src/{name}."),
+        });
+        Ok(())
+    }
+
+    /// Fails because the folder has no page to list, unless those of an earlier import have become private.
+    fn refuse_empty(&self) -> Result<()> {
+        if Imported::read(self.project)?.0.contains_key(&self.name) || !self.listed()?.is_empty() {
+            return Ok(());
+        }
+        let has_pages = self.copies()?.iter().any(|file| is_page(file));
+        let why =
+            if has_pages { "none of its pages is public" } else { "a page's name ends in .md" };
+        bail!("src/{} has no page to list: {why}", self.name);
+    }
+
+    /// Returns the pages of this folder that SUMMARY.md lists.
+    fn listed(&self) -> Result<BTreeSet<String>> {
+        let pages = listed_in(self.project, &self.name)?;
+        Ok(pages.iter().map(|page| page[self.name.len() + 1..].to_owned()).collect())
+    }
+
+    /// Returns the files in the folder's place below `src/`.
+    fn copies(&self) -> Result<Vec<String>> {
+        let folder = self.copy("");
+        if folder.exists() { files_below(&folder, &mut Vec::new()) } else { Ok(Vec::new()) }
+    }
+
+    fn below_src(&self, file: &str) -> String {
+        format!("{}/{file}", self.name)
+    }
+
+    fn copy(&self, file: &str) -> PathBuf {
+        self.project.src().join(&self.name).join(file)
+    }
+
+    /// Returns whether a copy is as an import has written it, or is the same as its original.
+    fn is_unedited(&self, file: &str, hashes: &Hashes) -> Result<bool> {
+        let (copy, original) = (original::bytes(&self.copy(file))?, self.from.join(file));
+        Ok(hashes.get(file) == Some(&record::hash(&copy))
+            || original.is_file() && original::bytes(&original)? == copy)
+    }
+}
+
+fn read_summary(project: &Project) -> Result<String> {
+    fs::read_to_string(project.src().join("SUMMARY.md")).context("src/SUMMARY.md")
+}
+
+/// Gives SUMMARY.md the text that `change` makes of its old one, and returns the old one.
+fn change_summary(project: &Project, change: impl FnOnce(&str) -> String) -> Result<String> {
+    let old = read_summary(project)?;
+    update(&project.src().join("SUMMARY.md"), change(&old)).context("src/SUMMARY.md")?;
+    Ok(old)
 }
 
 /// Returns the real path of a folder, the path below `src/` that its pages get, and whether they are there already.
@@ -143,54 +243,6 @@ fn note_folder(project: &Project, name: &str, is_new: bool, record: &HeldBack) -
     imported.write(project)
 }
 
-/// Adds the new pages of the folder `src/name` to SUMMARY.md.
-fn list(
-    project: &Project,
-    name: &str,
-    held_back: &BTreeSet<String>,
-    report: &mut Vec<String>,
-) -> Result<()> {
-    let src = project.src();
-    let Some(root) = tree::read(project, name, held_back, report)? else {
-        // All pages of an earlier import may have become private.
-        if Imported::read(project)?.0.contains_key(name) || !listed_in(project, name)?.is_empty() {
-            return Ok(());
-        }
-        let has_pages = files_below(&src.join(name), &mut Vec::new())?
-            .iter()
-            .any(|it| key(it).ends_with(".md"));
-        let why = if has_pages {
-            "none of its pages can be published"
-        } else {
-            "a page's name ends in .md"
-        };
-        bail!("src/{name} has no page to list: {why}");
-    };
-    let file = src.join("SUMMARY.md");
-    let old = fs::read_to_string(&file).context("src/SUMMARY.md")?;
-    let new = summary::with(&old, &root);
-    let before = listed_pages(project).map_err(Error::msg)?;
-    if new != old {
-        fs::write(&file, new).context("src/SUMMARY.md")?;
-    }
-    let retitled = summary::with_other_titles(&old, &root).join(", src/");
-    if !retitled.is_empty() {
-        report.push(format!("These pages are published under their titles in SUMMARY.md, which differ from their own: src/{retitled}."));
-    }
-    let gone = before.iter().filter(|page| !src.join(page).exists());
-    report.extend(
-        gone.map(|page| {
-            format!("warning: src/{page} is gone: remove its line from src/SUMMARY.md")
-        }),
-    );
-    report.push(match listed_pages(project).map_err(Error::msg)?.len() - before.len() {
-        0 => format!("src/{name} has no new page."),
-        1 => format!("src/SUMMARY.md lists one more page of src/{name}."),
-        more => format!("src/SUMMARY.md lists {more} more pages of src/{name}."),
-    });
-    Ok(())
-}
-
 /// Fails if the course has a folder of this name, with which the notes would be mixed.
 fn refuse_taken(project: &Project, name: &str) -> Result<()> {
     let start = format!("{}/", name.to_lowercase());
@@ -206,6 +258,10 @@ fn refuse_taken(project: &Project, name: &str) -> Result<()> {
     Ok(())
 }
 
+fn is_page(file: &str) -> bool {
+    file.ends_with(".md")
+}
+
 fn is_markdown(name: &str) -> bool {
     [".md", ".markdown"].iter().any(|end| name.to_lowercase().ends_with(end))
 }
@@ -217,7 +273,7 @@ fn key(file: &Path) -> String {
 
 /// Returns the paths of the files below a folder, from that folder and in order. The Markdown of a tool's folder is not
 /// among them, because it is no one's notes.
-fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> {
+fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<String>> {
     let (mut files, mut folders) = (Vec::new(), vec![(PathBuf::new(), false)]);
     while let Some((below, is_of_a_tool)) = folders.pop() {
         let path = folder.join(&below);
@@ -237,7 +293,7 @@ fn files_below(folder: &Path, report: &mut Vec<String>) -> Result<Vec<PathBuf>> 
         }
     }
     files.sort();
-    Ok(files)
+    Ok(files.iter().map(|file| key(file)).collect())
 }
 
 /// Names the first of these files, and counts the others.

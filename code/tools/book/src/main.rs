@@ -6,7 +6,8 @@ use std::process::{Command, ExitCode};
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use book::command::{self, project, unexpected};
-use book::{book_toml, import, mdbook, offers, serve};
+use book::import::{self, Consent};
+use book::{book_toml, mdbook, offers, serve};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt as _};
 use pages::steps::runs;
@@ -94,11 +95,13 @@ fn import(mut arguments: Parser) -> Result<()> {
     }
     let folder =
         folder.ok_or_else(|| anyhow!("which folder? As in `cargo book import ../my-notes`"))?;
-    let report = if io::stdin().is_terminal() && io::stdout().is_terminal() {
-        import::run_asking(&project()?, folder.as_ref(), lists_all, &mut import::in_terminal)?
-    } else {
-        import::run(&project()?, folder.as_ref(), lists_all)?
+    let mut ask = import::in_terminal;
+    let consent = match (lists_all, io::stdin().is_terminal()) {
+        (true, _) => Consent::All,
+        (false, true) => Consent::Asked(&mut ask),
+        (false, false) => Consent::Nobody,
     };
+    let report = import::run(&project()?, folder.as_ref(), consent)?;
     report.iter().for_each(|line| println!("{line}"));
     Ok(())
 }

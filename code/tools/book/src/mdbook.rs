@@ -9,12 +9,8 @@ use std::{env, fs};
 
 use anyhow::{Context as _, Error, Result, anyhow, bail};
 use front::project::Project;
-use pages::index::outline::Outline;
-use pages::index::public::held_back::private_attachments;
-use pages::index::public::{Files, Publication};
-use pages::output::left_out;
-use pages::output::preprocess::{MAY_BE_ABANDONED, ONLY, PREVIEW};
-use pages::output::refusals::REMOVES_FILES;
+use pages::output::preprocess::{ADDS_PYODIDE, MAY_BE_ABANDONED, ONLY, PREVIEW};
+use pages::output::stage;
 use pages::steps::runs::FAILED_RUN;
 
 use crate::book_toml;
@@ -43,20 +39,11 @@ pub fn find(project: &Project) -> Result<PathBuf> {
         .map_err(Error::msg)
 }
 
-/// Builds the public pages in `destination`, and returns a report of what has been left out.
-pub fn build(publication: &Publication, program: &Path, destination: &Path) -> Result<String> {
-    let project = &publication.project;
+/// Builds the public pages in `destination`.
+pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<()> {
     let status = command(project, program, destination)?.status();
-    let status = status.with_context(|| cannot_start(program))?;
-    let built = judge(status.success()).and_then(|()| refuse_failed_runs(destination));
-    match built.and_then(|()| remove_private_files(project, destination)) {
-        Ok(files) => left_out::report(publication, &files),
-        Err(error) => {
-            // mdBook may have copied private files already, or an earlier site may have a page that is private now.
-            let _ = fs::remove_dir_all(destination);
-            Err(anyhow!("{error:#}, so there is no site in {} now", destination.display()))
-        }
-    }
+    judge(status.with_context(|| cannot_start(program))?.success())?;
+    refuse_failed_runs(destination)
 }
 
 /// Fails if a page has an error in the place of a `{{#run}}`. That is no reason for mdBook to fail, because a preview must
@@ -75,14 +62,6 @@ fn refuse_failed_runs(site: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Removes the private files from a site, because mdBook has copied them like all others.
-fn remove_private_files(project: &Project, site: &Path) -> Result<Files> {
-    let outline = Outline::kept(project, !book_toml::settings(project)?.hides_solutions)?;
-    let files = left_out::files(&outline, &outline.zoo_and_withheld()?.1)?;
-    files.remove_from(site)?;
-    Ok(files)
-}
-
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
 pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) -> Result<bool> {
     let mut mdbook = command(project, program, build.folder)?;
@@ -91,25 +70,7 @@ pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) ->
         mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }
     let mut mdbook = mdbook.spawn().with_context(|| cannot_start(program))?;
-    let is_done = wait(&mut mdbook, build.is_outdated)?;
-    if is_done && build.only.is_none() {
-        if book_toml::settings(project)?.hides_solutions {
-            remove_private_files(project, build.folder)?;
-        } else {
-            add_private_attachments(project, build.folder)?;
-        }
-    }
-    Ok(is_done)
-}
-
-fn add_private_attachments(project: &Project, preview: &Path) -> Result<()> {
-    for (name, file) in private_attachments(project) {
-        let copy = preview.join(&name);
-        fs::create_dir_all(copy.with_file_name(""))
-            .and_then(|()| fs::copy(file, copy))
-            .context(name)?;
-    }
-    Ok(())
+    wait(&mut mdbook, build.is_outdated)
 }
 
 /// Waits for the end of a build, or ends it once it is out of date.
@@ -142,12 +103,20 @@ pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<
     keep_only_html(project, &mut mdbook)?;
     mdbook.envs(book_toml::settings(project)?.for_mdbook());
     mdbook.env(variable("command"), preprocessor()?);
-    // A build without the preprocessor would publish private pages, comments and hidden solutions.
+    mdbook.env("MDBOOK_BOOK__SRC", stage::create(project, &stage_for(project, destination))?);
+    // A build without the preprocessor would have no pages.
     mdbook.env(variable("optional"), "false").env(variable("renderers"), r#"["html"]"#);
-    mdbook.env(variable(REMOVES_FILES), "true").env(variable(PREVIEW), "false");
+    mdbook.env(variable(ADDS_PYODIDE), "true").env(variable(PREVIEW), "false");
     // The package `paper` finds the pages in print.html by these breaks, and then removes them.
     mdbook.env("MDBOOK_OUTPUT__HTML__PRINT__PAGE_BREAK", "true");
     Ok(mdbook)
+}
+
+/// Names a stage after its site, so that no other build gets the private files of a preview.
+fn stage_for(project: &Project, site: &Path) -> String {
+    let below_target = site.strip_prefix(project.target()).ok();
+    let name = below_target.or(site.file_name().map(Path::new)).unwrap_or(site);
+    format!("for-{}", name.to_string_lossy().replace(['/', '\\'], "-"))
 }
 
 /// Returns the preprocessor's command. The one in book.toml goes through Cargo, and would wait while the library compiles.
@@ -230,7 +199,7 @@ mod tests {
         // This program is a test, and cannot serve as the preprocessor.
         let output = mdbook.env(variable("renderers"), "[]").envs([PLAIN_NAMES]).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        let page = std::fs::read_to_string(site.join("a.html")).unwrap();
+        let page = std::fs::read_to_string(site.join("404.html")).unwrap();
         assert!(page.contains("class=\"coal") && site.join("book.js").is_file(), "{page}");
     }
 
@@ -241,7 +210,7 @@ mod tests {
         let root = fixture.project().root();
         let mut mdbook = command(fixture.project(), &program, &root.join("site")).unwrap();
         let output = mdbook.env(variable("command"), quoted(&root.join("gone"))).output().unwrap();
-        assert!(!output.status.success() && !root.join("site/a.html").exists());
+        assert!(!output.status.success() && !root.join("site").exists());
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(said.contains("preprocessor `notebook`"), "{said}");
     }

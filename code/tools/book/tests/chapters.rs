@@ -52,9 +52,12 @@ pub(crate) fn notebook(name: &str) -> PathBuf {
     let _ = fs::remove_dir_all(&root);
     let command = format!("'{}' preprocess", tool::TOOL.display());
     let book = format!(
-        "[rust]\nedition = '2021'\n[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
+        "[book]\nsrc = '.staged/mdbook'\n[rust]\nedition = '2021'\n\
+         [preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"test\"]\n"
     );
-    for (name, text) in FILES.into_iter().chain([("book.toml", &*book)]) {
+    for (name, text) in
+        FILES.into_iter().chain([("book.toml", &*book), (".staged/mdbook/SUMMARY.md", "")])
+    {
         let path = root.join(name);
         fs::create_dir_all(path.parent().expect("it is in a folder")).expect("the folder is made");
         fs::write(path, text).expect("the file is written");

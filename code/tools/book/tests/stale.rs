@@ -122,10 +122,16 @@ impl Notebook {
     fn new() -> Self {
         let command = format!("'{}' preprocess", TOOL.display());
         let book = format!(
-            "[preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"html\"]\n\
+            "[book]\nsrc = \".staged/mdbook\"\n\
+             [preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"html\"]\n\
              [output.html]\ntheme = \"code/tools/book/theme\"\n"
         );
-        let more = [("book.toml", &*book), ("src/n/p.svg", "<svg/>"), ("src/far/.keep", "")];
+        let more = [
+            ("book.toml", &*book),
+            ("src/n/p.svg", "<svg/>"),
+            ("src/far/.keep", ""),
+            (".staged/mdbook/SUMMARY.md", ""),
+        ];
         let (copy, real) =
             (Self(Fixture::new(&[&OWN[..], &more].concat())), Project::find().unwrap());
         let mut files = Vec::new();
@@ -194,10 +200,11 @@ impl Notebook {
     }
 
     fn build_clean(&self, settings: &Settings) -> Site {
-        for made in ["code/target", "src/bundles", "code/tools/book/theme"] {
+        for made in ["code/target", ".staged", "code/tools/book/theme"] {
             let _ = fs::remove_dir_all(self.path(made));
         }
         fs::create_dir(self.path("code/tools/book/theme")).unwrap();
+        pages::output::stage::create(self.0.project(), "mdbook").unwrap();
         self.build(settings, "site")
     }
 
@@ -287,12 +294,15 @@ fn sampled_edits_and_accidents_leave_no_stale_page() {
 
 #[test]
 #[ignore = "needs mdBook"]
-fn a_page_that_mdbook_drops_from_the_summary_is_named() {
+fn a_comment_in_a_list_of_the_summary_drops_no_page() {
     let notebook = Notebook::new();
     let summary = "- [A](n/a.md)\n    - [B](n/b.md)\n<!-- - [R](n/run.md) -->\n    - [C](n/c.md)\n";
     fs::write(notebook.path("src/SUMMARY.md"), summary).unwrap();
-    let warnings = notebook.build(&Settings::new(), "site").remove(Path::new("warnings")).unwrap();
-    assert!(String::from_utf8_lossy(&warnings).contains("mdBook leaves out n/c.md"));
+    let site = notebook.build(&Settings::new(), "site");
+    assert_eq!(
+        ["n/c.html", "n/run.html"].map(|page| site.contains_key(Path::new(page))),
+        [true, false]
+    );
 }
 
 #[test]
@@ -307,7 +317,7 @@ fn a_build_with_solutions_waits_while_one_without_is_rendered() {
         format!("sh -c '{held}' '{}'", TOOL.display()),
     );
     let mut first = first.spawn().unwrap();
-    while !notebook.path("src/bundles/cards.js").exists() {
+    while !notebook.path(".staged/mdbook/bundles/cards.js").exists() {
         assert_eq!(first.try_wait().unwrap(), None);
         std::thread::sleep(Duration::from_millis(20));
     }

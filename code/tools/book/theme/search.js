@@ -1,5 +1,5 @@
 // Shows the results of /src/search below mdBook's search bar. mdBook's own index is empty (book.toml), so it finds nothing itself.
-/* global SearchFinder, elasticlunr, notebookCards, notebookProse, path_to_root, searchEntries, searchPlainPages */
+/* global SearchFinder, elasticlunr, notebookCards, notebookProse, path_to_root, searchEntries */
 
 (() => {
     /** @param {string} html */
@@ -26,8 +26,8 @@
 
     const load = async () => {
         const [prose, cards] = await Promise.all([
-            scripts("bundles/prose").then(() => notebookProse, () => scripts("search/plain").then(() => searchPlainPages())),
-            scripts("bundles/cards").then(() => notebookCards.cards, () => []),
+            scripts("bundles/prose").then(() => notebookProse),
+            scripts("bundles/cards").then(() => notebookCards.cards),
             scripts("search/minisearch", "search/entries", "search/slides", "search/finder"),
         ]);
         const questions = cards.map(({ link, exercise, question, answer }) => ({

@@ -16,7 +16,7 @@ pub(crate) fn fix_notebook_path(project: &Project, folder: &Path) -> Result<()> 
     let code = project.code().display().to_string();
     let exists = |old: &str| folder.join(old).join("Cargo.toml").is_file();
     let Some(fixed) = with_new_path(&text, &code, exists) else { return Ok(()) };
-    fs::write(&path, fixed).with_context(name)?;
+    front::files::replace(&path, fixed).with_context(name)?;
     eprintln!("The notebook has moved: {} says now that it is in {code}.", path.display());
     Ok(())
 }

@@ -60,8 +60,7 @@ fn write(project: &Project, files: Vec<File>) -> Result<Vec<String>> {
         if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
             wanted = wanted.replace('\n', "\r\n");
         }
-        let folder = fs::create_dir_all(path.with_file_name(""));
-        folder.and_then(|()| fs::write(path, wanted)).with_context(|| name.clone())?;
+        front::files::replace(&path, wanted).with_context(|| name.clone())?;
         changed.push(name);
     }
     Ok(changed)

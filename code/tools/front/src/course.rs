@@ -21,7 +21,9 @@ pub use shipped::{
     is_of_the_course, pages_of_the_course, section_of_lesson,
 };
 pub use stated::Stated;
-pub use summary::{UNTITLED, item_in, listed_pages};
+pub use summary::{
+    Entry, Item, KEPT_FROM_GIT, UNTITLED, absent_pages, contents, item_in, listed_pages,
+};
 pub use zoo::ZOO;
 
 /// Algorithm of the course.

@@ -6,6 +6,7 @@ pub mod compile;
 pub mod course;
 pub mod examples;
 pub mod exercise;
+pub mod files;
 mod help;
 pub mod list;
 pub mod names;

@@ -4,6 +4,7 @@ mod comments;
 mod footnotes;
 mod formulas;
 mod front_matter;
+mod html_comments;
 
 use std::ops::Range;
 
@@ -13,6 +14,7 @@ use crate::document::{Document, Edits};
 pub use comments::Comments;
 pub use formulas::{Formula, formulas, masked};
 pub use front_matter::FrontMatter;
+pub use html_comments::{broken_html_comment, without_html_comments};
 
 /// Returns a page without the parts that no editor shows: its front matter, and Obsidian's `%%comments%%`. Their line
 /// breaks stay.

@@ -23,6 +23,13 @@ impl Problem {
     pub fn at(file: &str, line: usize, what: impl Into<String>) -> Self {
         Self { file: file.to_owned(), line: Some(line), what: what.into() }
     }
+
+    /// Fails if there are any `problems`, with a line for each.
+    pub fn refuse<'a>(problems: impl IntoIterator<Item = &'a Self>) -> anyhow::Result<()> {
+        let lines: Vec<_> = problems.into_iter().map(Self::to_string).collect();
+        anyhow::ensure!(lines.is_empty(), "{}", lines.join("\nerror: "));
+        Ok(())
+    }
 }
 
 impl fmt::Display for Problem {

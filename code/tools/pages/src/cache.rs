@@ -12,9 +12,10 @@ mod tests;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::{env, fs, io, process};
+use std::{env, fs};
 
 use anyhow::Result;
+use front::files::replace;
 use front::project::Project;
 use xxhash_rust::xxh64::Xxh64;
 
@@ -116,7 +117,7 @@ impl<'a> Cache<'a> {
         if let (Ok(result), Some(mut text)) = (&result, self.heading(key)) {
             result.write(&mut text);
             // A result that cannot be stored is made again.
-            let _ = replace(file, text.as_bytes());
+            let _ = replace(file, text);
         }
         result
     }
@@ -149,13 +150,4 @@ pub(crate) fn hash(parts: &[&str]) -> String {
         hasher.update(part.as_bytes());
     }
     format!("{:x}", hasher.digest())
-}
-
-/// Writes a file at once, so that neither another build nor the next one after a crash sees a part of it.
-pub(crate) fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
-    // If the build is killed here, the file stays; but mdBook copies no file that ends in `.md`.
-    let unfinished =
-        file.with_file_name(format!(".{}-{:?}.md", process::id(), std::thread::current().id()));
-    fs::write(&unfinished, bytes)?;
-    fs::rename(unfinished, file)
 }

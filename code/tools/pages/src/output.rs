@@ -7,14 +7,14 @@ pub mod exercise;
 pub mod exercise_index;
 #[cfg(test)]
 mod hiding_tests;
-pub mod left_out;
+mod left_out;
 mod notice;
 pub mod preprocess;
 mod previews;
 mod prose;
 pub mod pyodide;
-pub mod refusals;
+mod refusals;
 pub mod settings;
-mod stage;
+pub mod stage;
 pub mod theme;
 mod turns;

@@ -22,8 +22,8 @@ pub const IMPORTS: &str = "own/imports.json";
 pub const PRIVATE: &str = "own/private";
 /// The record of what imports have held back.
 pub(crate) const PRIVATE_RECORD: &str = "own/private/held-back.json";
-/// The attachments of the pages that imports have held back, by their paths below `src/`. They are kept apart, because stock
-/// mdBook publishes every file below `src/`.
+/// The attachments of the pages that imports have held back, by their paths below `src/`. Only a preview
+/// shows them.
 pub const PRIVATE_ATTACHMENTS: &str = "own/private/attachments";
 
 /// The size in bytes above which a file is not read, because it is neither a page nor a part of one.

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use anyhow::Result;
-use notes::dialects::visible;
+use notes::dialects::{visible, without_html_comments};
 use notes::document::{Document, Edits};
 use notes::page::Page;
 use notes::problem::Problem;
@@ -79,23 +79,28 @@ impl<'a> Reader<'a> {
     fn published(&self, page: &Document) -> Result<(Document, Option<Solutions>)> {
         let page = visible(page);
         if self.shows_solutions {
-            return Ok((page, None));
+            return Ok((without_html_comments(&page), None));
         }
         let solutions = Solutions::find(&self.vault, &page)?;
-        Ok((solutions.cut(), Some(solutions)))
+        Problem::refuse(&solutions.unfolded())?;
+        Ok((without_html_comments(&solutions.cut()), Some(solutions)))
     }
 
     /// Returns the page for the steps, which is what is published of it in mdBook's own Markdown, and the mistakes in its
     /// dialect.
     ///
-    /// `content` is the text that mdBook has for it, and decides: another preprocessor may have edited or added the page,
-    /// and a later mdBook may expand an include differently.
-    pub(crate) fn shown(&self, path: &str, content: &str) -> Result<(Document, Vec<Problem>)> {
-        let content = content.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        let page = match self.vault.lists(path).then(|| self.page(path)).transpose()? {
-            Some(ours) if ours.whole.text() == content => ours.published.clone(),
-            Some(ours) => self.published(&with_text(&ours.whole, &content))?.0,
-            None => self.published(&Document::new(&format!("src/{path}"), &content))?.0,
+    /// If other preprocessors have edited or added the page, their `content` takes the place of its file.
+    pub(crate) fn shown(
+        &self,
+        path: &str,
+        content: Option<&str>,
+    ) -> Result<(Document, Vec<Problem>)> {
+        let page = match content.map(|content| content.replace("\r\n", "\n")) {
+            None => self.page(path)?.published.clone(),
+            Some(content) if self.vault.lists(path) => {
+                self.published(&with_text(&self.page(path)?.whole, &content))?.0
+            }
+            Some(content) => self.published(&Document::new(&format!("src/{path}"), &content))?.0,
         };
         let edits = dialects::edits(&self.vault, &page);
         Ok((page.edited(&edits), edits.problems(&page)))
@@ -126,11 +131,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mdbook_s_text_is_the_one_that_is_hidden_and_shown() {
+    fn another_preprocessor_s_text_is_the_one_that_is_hidden_and_shown() {
         let fixture = Fixture::new(&[("src/a.md", "One\n\n[[gone]]\n")]);
         let content = "New\n\n> [!solution]-\n> SECRET\n\n[[gone]]\n";
-        let (page, problems) =
-            Reader::new(Cache::none(fixture.project()), false).shown("a.md", content).unwrap();
+        let (page, problems) = Reader::new(Cache::none(fixture.project()), false)
+            .shown("a.md", Some(content))
+            .unwrap();
         assert!(page.text().starts_with("New") && !page.text().contains("SECRET"));
         assert_eq!(problems[0].line, Some(3));
     }

@@ -21,7 +21,7 @@ mod why;
 use std::collections::BTreeMap;
 
 use anyhow::{Error, Result, bail};
-use front::course::{is_of_the_course, pages_of_the_course};
+use front::course::{absent_pages, is_of_the_course, pages_of_the_course};
 use front::project::Project;
 use notes::document::{Document, Edits};
 use notes::include::warn;
@@ -32,6 +32,8 @@ use snippets::run_buttons::Buttons;
 
 use crate::cache::kept;
 use crate::index::outline::Outline;
+use crate::index::public::site::Used;
+use crate::index::public::uses;
 use crate::index::sources::SourceMap;
 use crate::index::withheld::Withheld;
 use crate::index::zoo::Zoo;
@@ -42,7 +44,7 @@ use forms::Forms;
 use runs::Runs;
 pub(crate) use top::Top;
 
-/// The files that the pages load, by their paths in `src/bundles`.
+/// The files that the pages load, by their paths in the site's folder `bundles`.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
 
 /// A finished page.
@@ -51,9 +53,19 @@ struct Prepared {
     json: String,
     warnings: Vec<Problem>,
     files: Vec<(String, String)>,
+    used: Used,
 }
 
-kept!(Prepared { json, warnings, files });
+kept!(Prepared { json, warnings, files, used });
+
+/// The files that some finished pages need.
+#[derive(Default)]
+pub(crate) struct Needed {
+    /// Those that the steps have made.
+    pub(crate) made: Files,
+    /// Those that are below `src/`.
+    pub(crate) used: Used,
+}
 
 /// Adds the compiled graders that the pages load to their files.
 pub(crate) fn add_modules(project: &Project, files: &mut Files) -> Result<()> {
@@ -133,7 +145,7 @@ impl<'a> Steps<'a> {
         let map = SourceMap::read(cache.project());
         let edited = age::Edited::read(cache, &map);
         let prints = outline.reader.vault.has_print_page;
-        let private = cache.project().left_out();
+        let private = cache.project().left_out() | &absent_pages(cache.project());
         let is_complete = prints
             && private.is_empty()
             && pages_of_the_course().all(|page| outline.pages.contains_key(&page));
@@ -160,27 +172,28 @@ impl<'a> Steps<'a> {
         }
     }
 
-    /// Prepares the `content` that mdBook has for the page with this path below `src/`, and returns it as JSON with
-    /// its warnings. Adds the files that it loads to `files`.
+    /// Prepares the page with this path below `src/`, and returns it as JSON with its warnings. Adds the
+    /// files that it loads to those that are `needed`. Only other preprocessors give it a `content`.
     pub(crate) fn page(
         &self,
         path: &str,
-        content: &str,
+        content: Option<&str>,
         top: &Top<'_>,
-        files: &mut Files,
+        needed: &mut Needed,
     ) -> Result<(String, Vec<Problem>)> {
-        let arguments =
-            [content, &self.settings, &self.taken_from_others(path), &format!("{top:?}")];
+        let from_others = self.taken_from_others(path);
+        let arguments = [&*format!("{content:?} {top:?}"), &self.settings, &from_others];
         let page = self
             .outline
             .cache()
             .get(&format!("page {path}"), &arguments, || self.prepare(path, content, top))?;
-        files.extend(page.files.into_iter().map(|(name, text)| (name, text.into_bytes())));
+        needed.made.extend(page.files.into_iter().map(|(name, text)| (name, text.into_bytes())));
+        needed.used.add(page.used);
         let of_outline = self.outline.pages.get(path).into_iter().flat_map(|facts| &facts.warnings);
         Ok((page.json, of_outline.cloned().chain(page.warnings).collect()))
     }
 
-    fn prepare(&self, path: &str, content: &str, top: &Top<'_>) -> Result<Prepared> {
+    fn prepare(&self, path: &str, content: Option<&str>, top: &Top<'_>) -> Result<Prepared> {
         let (page, mut warnings) = self.outline.reader.shown(path, content)?;
         let (page, mut all) = (with_seed(&page, self.seed), Edits::default());
         for edits in self.edits(&page, top)? {
@@ -199,7 +212,9 @@ impl<'a> Steps<'a> {
         if !self.outline.reader.shows_solutions {
             solutions::refuse_any(&finished)?;
         }
-        Ok(Prepared { json: json!(finished.text()).to_string(), warnings, files: all.files })
+        let (used, lacking) = uses::of_finished(&self.outline.reader, &page, &finished)?;
+        warnings.extend(lacking);
+        Ok(Prepared { json: json!(finished.text()).to_string(), warnings, files: all.files, used })
     }
 
     /// Translates the author's dialect in a text that a step has made.

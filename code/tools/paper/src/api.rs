@@ -8,6 +8,9 @@ use std::{env, fs};
 use anyhow::{Context as _, Result, ensure};
 use book::book_toml;
 use front::project::Project;
+use pages::output::stage;
+
+use crate::swap::Turn;
 
 /// The packages that programs use.
 const PACKAGES: [&str; 13] = [
@@ -39,10 +42,13 @@ const INDEX: &str = r#"<!DOCTYPE html>
 <a href="distsys/index.html">The API documentation of distsys</a>
 "#;
 
-/// Writes the documentation into the folder `api` of the site. If solutions are hidden, it has no sources, and does not
+/// Writes the documentation into the folder `api` of the site. If that hides solutions, it has no sources, and does not
 /// describe the modules that only solutions show.
 pub fn add_to(project: &Project, site: &Path) -> Result<()> {
-    let hides_solutions = book_toml::settings(project)?.hides_solutions;
+    let _turn = Turn::wait_for(site)?;
+    // The variable that hid them from the site may have been set for that one command.
+    let hides_solutions =
+        book_toml::settings(project)?.hides_solutions || stage::hides_solutions(site);
     // Rustdoc never deletes a page, so it must not share its folder with an earlier run.
     let target = project.target().join("api");
     let (made, api) = (target.join("doc"), site.join("api"));

@@ -53,7 +53,8 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     let count = pictures.len();
     let pictures = pictures.into_values().enumerate();
     files.extend(pictures.map(|(i, picture)| (i.to_string(), picture)));
-    fs::write(file, archive::write(&files)?).with_context(|| file.display().to_string())?;
+    front::files::replace(file, archive::write(&files)?)
+        .with_context(|| file.display().to_string())?;
     Ok((notes.len(), count))
 }
 

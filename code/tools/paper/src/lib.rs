@@ -5,6 +5,7 @@ pub mod deck;
 mod paper;
 pub mod published;
 pub mod site;
+mod swap;
 mod tree;
 
 /// The attribution in all that leaves the site, as HTML. It spells out the licence's address, for readers on paper.

@@ -1,7 +1,7 @@
 //! The whole site, as it is published: the pages with their downloads.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Error, Result, anyhow, ensure};
 use book::command::{project, unexpected};
@@ -12,6 +12,7 @@ use lexopt::{Arg, Parser};
 use notes::page::Page;
 use pages::index::public::Publication;
 
+use crate::swap::Turn;
 use crate::{deck, paper, published};
 
 /// The folder of the built notebook, below that of all build results.
@@ -19,36 +20,44 @@ pub const FOLDER: &str = "book";
 
 /// Builds the notebook in `folder`, below that of all build results.
 pub fn build(folder: &str) -> Result<()> {
-    let publication = Publication::of(&project()?)?;
-    let (destination, left_out) = pages(&publication, folder)?;
-    complete(&publication.project, &destination, &[])?;
-    print!("The notebook is in {}.\n{left_out}", destination.display());
+    let site = project()?.target().join(folder);
+    let turn = Turn::wait_for(&site)?;
+    let project = &public_part()?;
+    turn.replace(|new| {
+        pages(project, new)?;
+        complete(project, folder, new, &[])
+    })?;
+    println!("The notebook is in {}.", site.display());
     Ok(())
 }
 
-/// Builds the pages, and returns their folder and a report of what has been left out.
-fn pages(publication: &Publication, folder: &str) -> Result<(PathBuf, String)> {
-    let project = &publication.project;
+/// Returns the notebook without its private pages.
+fn public_part() -> Result<Project> {
+    Ok(Publication::of(&project()?)?.project)
+}
+
+/// Builds the pages in `destination`.
+fn pages(project: &Project, destination: &Path) -> Result<()> {
     let mdbook = mdbook::find(project)?;
-    let destination = project.target().join(folder);
     if let Err(error) =
         Page::all(project).and_then(|all| pages::steps::buttons::check(project, &all))
     {
         eprintln!("warning: the Run buttons have not been checked: {error:#}");
     }
-    let left_out = mdbook::build(publication, &mdbook, &destination)?;
+    mdbook::build(project, &mdbook, destination)?;
     for output in book_toml::outputs(project)?.keys().filter(|output| *output != "html") {
         eprintln!(
             "`cargo book` builds only the site; `mdbook build` also makes [output.{output}]."
         );
     }
-    Ok((destination, left_out))
+    Ok(())
 }
 
 /// Builds the notebook with PDFs: of the chapters that the arguments name, or of all.
 pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
-    let publication = Publication::of(&project()?)?;
-    let project = &publication.project;
+    let site = project()?.target().join(folder);
+    let turn = Turn::wait_for(&site)?;
+    let project = &public_part()?;
     let course = Course::read(project).map_err(Error::msg)?;
     let mut chapters = Vec::new();
     while let Some(argument) = arguments.next()? {
@@ -62,20 +71,20 @@ pub fn pdf(mut arguments: Parser, folder: &str) -> Result<()> {
     }
     // Checked first, so that a missing browser is reported before the pages are built.
     let browser = paper::Chromium::find()?;
-    let (destination, left_out) = pages(&publication, folder)?;
-    let is_borrowed = !destination.join(paper::PRINT).is_file();
-    if is_borrowed {
-        borrow_print_page(project, &destination)?;
-    }
-    let pdfs = paper::make(project, &browser, &destination, &course, &chapters);
-    if is_borrowed {
-        fs::remove_file(destination.join(paper::PRINT))?;
-    }
-    for pdf in pdfs? {
-        println!("{}", pdf.display());
-    }
-    complete(project, &destination, &chapters)?;
-    print!("{left_out}");
+    let pdfs = turn.replace(|new| {
+        pages(project, new)?;
+        let is_borrowed = !new.join(paper::PRINT).is_file();
+        if is_borrowed {
+            borrow_print_page(project, new)?;
+        }
+        let pdfs = paper::make(project, &browser, new, &course, &chapters)?;
+        if is_borrowed {
+            fs::remove_file(new.join(paper::PRINT))?;
+        }
+        complete(project, folder, new, &chapters)?;
+        pdfs.iter().map(|pdf| Ok(site.join(pdf.strip_prefix(new)?))).collect::<Result<Vec<_>>>()
+    })?;
+    pdfs.iter().for_each(|pdf| println!("{}", pdf.display()));
     Ok(())
 }
 
@@ -99,10 +108,10 @@ fn chapter<'a>(course: &'a Course, number: &str) -> Result<&'a Chapter> {
     chapter.ok_or_else(|| anyhow!("there is no chapter '{number}'; the chapters are {all}"))
 }
 
-/// Completes a notebook that mdBook has built, and that has the PDFs of these chapters.
-fn complete(project: &Project, book: &Path, chapters: &[&Chapter]) -> Result<()> {
+/// Completes a `book` that mdBook has built for this `folder`, and that has the PDFs of these chapters.
+fn complete(project: &Project, folder: &str, book: &Path, chapters: &[&Chapter]) -> Result<()> {
     make_downloads(project, book)?;
-    if !book.ends_with(published::FOLDER) {
+    if folder != published::FOLDER {
         pyodide::add_to(project, book)?;
     }
     offers::link(book, chapters)

@@ -7,11 +7,10 @@ mod log;
 
 use std::env;
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
 use mdbook_driver::MDBook;
-use mdbook_driver::book::BookItem;
 
 fn main() -> ExitCode {
     let arguments: Vec<OsString> = env::args_os().skip(1).collect();
@@ -33,16 +32,6 @@ fn main() -> ExitCode {
 fn build(root: &Path, destination: &Path) -> Result<(), mdbook_driver::errors::Error> {
     let mut book = MDBook::load(root)?;
     book.config.build.build_dir = destination.to_path_buf();
-    // The preprocessor drops the other pages in any case; without them, there is far less to send to it.
-    if let Some(only) = book.config.get::<Vec<PathBuf>>("preprocessor.notebook.only")? {
-        book.book.for_each_mut(|item| {
-            if let BookItem::Chapter(chapter) = item
-                && !chapter.source_path.as_ref().is_some_and(|path| only.contains(path))
-            {
-                chapter.content.clear();
-            }
-        });
-    }
     book.build()
 }
 

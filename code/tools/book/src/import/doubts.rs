@@ -1,4 +1,4 @@
-//! Finds the pages that look private, although no rule says so. An import asks for a decision before it lists them.
+//! Finds the pages that look private, although no rule says so. Only their owner can list them.
 
 use std::path::Path;
 
@@ -7,23 +7,24 @@ use notes::dialects::FrontMatter;
 use notes::document::Document;
 use pages::index::public::text_in;
 
-use super::copy::is_similar;
+use super::renames::is_similar;
 
 /// The properties in which owners describe the state of a page.
 const PROPERTIES: [&str; 5] = ["tags", "tag", "keywords", "status", "visibility"];
 
-/// Returns whether the page with this path below `folder` looks private.
-pub(super) fn looks_private(folder: &Path, page: &str) -> bool {
-    let text = text_in(&folder.join(page)).unwrap_or_default();
-    let body: Vec<_> = text.lines().skip(FrontMatter::of(&text).lines).collect();
+/// Returns whether a page with this path below `folder` and this `text` looks private.
+pub(super) fn looks_private(folder: &Path, page: &str, text: &str) -> bool {
+    let body: Vec<_> = text.lines().skip(FrontMatter::of(text).lines).collect();
     let body = body.join("\n");
     let prose = without_code(&body);
-    has_telling_path(folder, page)
-        || has_telling_property(&FrontMatter::of(&text))
+    let is_journal = page.starts_with("journals/") && folder.join("logseq").is_dir();
+    is_journal
+        || has_telling_path(folder, page)
+        || has_telling_property(&FrontMatter::of(text))
         || has_telling_property(&properties_in_text(&prose))
         || has_telling_tag(&prose)
         || has_second_front_matter(&body)
-        || is_conflict_copy(folder, page, &text)
+        || is_conflict_copy(folder, page, text)
 }
 
 fn without_code(text: &str) -> String {

@@ -1,104 +1,124 @@
-//! Holds back the pages that another tool would not publish: those that its settings exclude, and those that do not opt
-//! in, if others in their folder do. Pages that only look private are held back too.
+//! Sorts the pages of a folder by the signs that they and their tool give: which opt in, which the tool
+//! would not publish, and which are or look private.
 
-use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
+use std::collections::{BTreeMap, BTreeSet};
 
-use anyhow::{Context as _, Error, Result};
-use front::course::listed_pages;
+use anyhow::{Context as _, Result};
+use front::files::update;
 use front::project::Project;
 use notes::dialects::FrontMatter;
 use pages::index::public::{Names, reason_for_page, text_in};
 
+use super::record::Hashes;
 use super::settings::Settings;
-use super::{doubts, files_below, key, named, sites};
+use super::{Import, doubts, files_below, is_page, named, names_anew, sites};
 
 /// The folders of `src/` whose pages opt in, one in each line. Without this record, withdrawing a folder's last public
 /// page would publish all its others.
 const RECORD: &str = "own/opting-in.txt";
 
-/// Returns those `pages` of the folder `from` that must not be listed as part of `src/name`, by their paths below that folder.
-pub(super) fn held_back(
-    project: &Project,
-    from: &Path,
-    name: &str,
-    pages: Vec<(String, FrontMatter)>,
-    report: &mut Vec<String>,
-) -> Result<BTreeSet<String>> {
-    let settings = Settings::of(from);
-    let selects = settings.select()
-        || pages.iter().any(|it| it.1.opts_in())
-        || recorded(project).contains(name);
-    record(project, name, selects)?;
-    if !selects && from.join("logseq/config.edn").exists() {
-        report.push("No page says `public:: true`, so Logseq's journals and all other pages are published, unless they begin with `public:: false`.".into());
-    }
-    let is_unselected = |(page, front_matter): &(String, FrontMatter)| {
-        let is_excluded = settings.exclude(page) || selects && !settings.include(page);
-        is_excluded && !front_matter.opts_in() || sites::is_unpublished(from, page, front_matter)
-    };
-    let (unselected, mut doubtful): (Vec<_>, Vec<_>) = pages.into_iter().partition(is_unselected);
-    doubtful.retain(|(page, it)| !it.opts_in() && doubts::looks_private(from, page));
-    let listed = listed_pages(project).map_err(Error::msg)?;
-    let is_listed = |page: &String| listed.contains(&format!("{name}/{page}"));
-    let why = if selects {
-        "these notes are published by selection"
-    } else {
-        "their tool would not publish them"
-    };
-    let selecting = "give it `publish: true`, or `public:: true` in Logseq, and import again";
-    let mut held_back = hold_back(unselected, is_listed, (why, selecting), report);
-    let why = "they look like drafts, private notes or conflict copies";
-    held_back.extend(hold_back(
-        doubtful,
-        is_listed,
-        (why, "list it in SUMMARY.md, and import again"),
-        report,
-    ));
-    Ok(held_back)
+/// The pages of an imported folder. Each is in one list.
+#[derive(Default)]
+pub(super) struct Signs {
+    /// Those that are private by their front matter or their path.
+    pub(super) private: BTreeSet<String>,
+    /// Those that their tool would not publish, by its settings or by their dates.
+    pub(super) excluded: BTreeSet<String>,
+    /// Those that do not opt in, although the notes are published by selection.
+    pub(super) unselected: BTreeSet<String>,
+    /// Those that look private.
+    pub(super) doubtful: BTreeSet<String>,
+    /// All others, each with whether it opts in.
+    pub(super) open: BTreeMap<String, bool>,
 }
 
-/// Returns those of the pages that are not listed yet, and says in the report why, and how to publish one.
-fn hold_back(
-    pages: Vec<(String, FrontMatter)>,
-    is_listed: impl Fn(&String) -> bool,
-    (why, how): (&str, &str),
-    report: &mut Vec<String>,
-) -> BTreeSet<String> {
-    let (kept, held_back): (BTreeSet<_>, BTreeSet<_>) =
-        pages.into_iter().map(|(page, _)| page).partition(is_listed);
-    if !kept.is_empty() {
-        report.push(format!(
-            "warning: these pages may be private, because {why}: {}. They stay published, because SUMMARY.md lists them. To withdraw one, put `publish: false` into front matter above its title, or `public:: false` in Logseq.",
-            named(&kept)
-        ));
-    }
-    if !held_back.is_empty() {
-        report.push(format!(
-            "Because {why}, these pages stay private: {}. To publish one, {how}. To publish all of them, import again with --all.",
-            named(&held_back)
-        ));
-    }
-    held_back
-}
-
-/// Returns the pages that have no mark of privacy, each with its front matter. To the rules for `names`, the folder's path is `start`.
-pub(super) fn public_pages(
-    folder: &Path,
-    names: &mut Names,
-    start: &str,
-) -> Result<Vec<(String, FrontMatter)>> {
-    let mut pages = Vec::new();
-    let files = files_below(folder, &mut Vec::new())?.into_iter().map(|file| key(&file));
-    for page in files.filter(|file| file.ends_with(".md")) {
-        if let Some(text) = text_in(&folder.join(&page))
-            && reason_for_page(names, &format!("{start}{page}"), &text)?.is_none()
-        {
-            pages.push((page, FrontMatter::of(&text)));
+impl Signs {
+    /// Reads the originals. If the owner has said yes to all of them, a selection does not count.
+    pub(super) fn read(import: &Import<'_>, is_for_all: bool) -> Result<Self> {
+        let Import { project, from, name, .. } = import;
+        let (mut names, start) = if import.is_inside {
+            (names_anew(project, name)?, format!("src/{name}/"))
+        } else {
+            (Names::new(from), String::new())
+        };
+        let (mut signs, mut pages) = (Self::default(), Vec::new());
+        for page in files_below(from, &mut Vec::new())?.into_iter().filter(|file| is_page(file)) {
+            let text = text_in(&from.join(&page)).unwrap_or_default();
+            if reason_for_page(&mut names, &format!("{start}{page}"), &text)?.is_some() {
+                signs.private.insert(page);
+            } else {
+                pages.push((page, FrontMatter::of(&text), text));
+            }
         }
+        let settings = Settings::of(from);
+        let some_opt_in = pages.iter().any(|(_, front_matter, _)| front_matter.opts_in());
+        let selects =
+            !is_for_all && (settings.select() || some_opt_in || recorded(project).contains(name));
+        record(project, name, selects)?;
+        for (page, front_matter, text) in pages {
+            let opts_in = front_matter.opts_in();
+            let is_selected = opts_in || settings.include(&page);
+            if sites::is_unpublished(from, &page, &front_matter)
+                || settings.exclude(&page) && !opts_in
+            {
+                signs.excluded.insert(page);
+            } else if selects && !is_selected {
+                signs.unselected.insert(page);
+            } else if !opts_in && doubts::looks_private(from, &page, &text) {
+                signs.doubtful.insert(page);
+            } else {
+                signs.open.insert(page, is_selected);
+            }
+        }
+        Ok(signs)
     }
-    Ok(pages)
+
+    /// Adds the pages that the owner has written among the copies.
+    pub(super) fn add_own_pages(&mut self, import: &Import<'_>, hashes: &Hashes) -> Result<()> {
+        let mut names = names_anew(import.project, &import.name)?;
+        for page in import.copies()?.into_iter().filter(|file| is_page(file)) {
+            if hashes.contains_key(&page) || import.from.join(&page).exists() {
+                continue;
+            }
+            let text = text_in(&import.copy(&page)).unwrap_or_default();
+            let name = format!("src/{}", import.below_src(&page));
+            if reason_for_page(&mut names, &name, &text)?.is_none()
+                && !doubts::looks_private(&import.from, &page, &text)
+            {
+                self.open.insert(page, false);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the lines that say which pages stay private and why, given the `listed` ones.
+    pub(super) fn report(&self, listed: &BTreeSet<String>) -> Vec<String> {
+        const OPT_IN: &str =
+            "give it `publish: true`, or `public:: true` in Logseq, and import again";
+        let by_selection = format!("{OPT_IN}. To publish all of them, import again with --all");
+        let by_hand = "list it in SUMMARY.md, and import again";
+        let mut lines = Vec::new();
+        for (pages, why, how) in [
+            (&self.excluded, "their tool would not publish them", "change that, and import again"),
+            (&self.unselected, "these notes are published by selection", &by_selection),
+            (&self.doubtful, "they look like drafts, private notes or conflict copies", by_hand),
+        ] {
+            let (kept, held_back) = (pages & listed, pages - listed);
+            if !kept.is_empty() {
+                lines.push(format!(
+                    "warning: these pages may be private, because {why}: {}. They stay published, because SUMMARY.md lists them. To withdraw one, put `publish: false` into front matter above its title, or `public:: false` in Logseq.",
+                    named(&kept)
+                ));
+            }
+            if !held_back.is_empty() {
+                let pages = named(&held_back);
+                lines.push(format!(
+                    "Because {why}, these pages stay private: {pages}. To publish one, {how}."
+                ));
+            }
+        }
+        lines
+    }
 }
 
 fn recorded(project: &Project) -> BTreeSet<String> {
@@ -106,14 +126,12 @@ fn recorded(project: &Project) -> BTreeSet<String> {
 }
 
 /// Notes whether the pages of `src/name` opt in.
-pub(super) fn record(project: &Project, name: &str, selects: bool) -> Result<()> {
-    let (mut names, file) = (recorded(project), project.root().join(RECORD));
+fn record(project: &Project, name: &str, selects: bool) -> Result<()> {
+    let mut names = recorded(project);
     let has_changed = if selects { names.insert(name.into()) } else { names.remove(name) };
     if has_changed {
         let text: String = names.iter().map(|name| format!("{name}\n")).collect();
-        fs::create_dir_all(file.with_file_name(""))
-            .and_then(|()| fs::write(&file, text))
-            .context(RECORD)?;
+        update(&project.root().join(RECORD), text).context(RECORD)?;
     }
     Ok(())
 }

@@ -4,81 +4,92 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Error, Result};
 use front::course::{is_of_the_course, listed_pages};
 use front::project::Project;
-use pages::index::public::held_back::{HeldBack, has_rules_among_pages, write_private};
-use pages::index::public::{Files, Names, Reason, read_for, reason_for_page, text_in};
+use pages::index::public::held_back::{HeldBack, write_private};
+use pages::index::public::{
+    Files, Inventory, Names, Reason, attachments, exposed, has_rules_among_pages, read_for,
+    reason_for_page, text_in,
+};
 
 use super::overview::by_folder;
-use super::{files_below, key, listed_in, names_anew, record, summary, tree};
+use super::{
+    change_summary, files_below, listed_in, names_anew, read_summary, record, summary, tree,
+};
 
 /// The lines that imports have taken out of SUMMARY.md. They may have titles that the owner wrote.
 const UNLISTED: &str = "own/private/unlisted.txt";
 
-pub(super) const WITHOUT_REPOSITORY: &str = "This notebook is no git repository yet, so the names of the private files are in src/.gitignore, which `mdbook build` publishes. After `git init`, import again to move them.";
+pub(super) const WITHOUT_REPOSITORY: &str = "This notebook is no git repository yet, so the names of the private files are in src/.gitignore. After `git init`, import again to move them.";
 
 /// Returns the folder on which an import of `name` decides anew: that one, or the held-back folder around it.
 pub(super) fn scope<'a>(record: &'a HeldBack, name: &'a str) -> &'a str {
     record.entry_for(&format!("{name}/")).map_or(name, |folder| folder.trim_end_matches('/'))
 }
 
-/// Decides anew on the folder `name`, and returns the stored record.
-pub(super) fn update(project: &Project, name: &str, report: &mut Vec<String>) -> Result<HeldBack> {
-    let old = HeldBack::read(project.root())?;
+/// Makes git ignore files that are about to be written, until [`update`] decides on them.
+pub(super) fn hold_back(project: &Project, files: impl IntoIterator<Item = String>) -> Result<()> {
+    let mut record = HeldBack::read(project.root())?;
+    let new: Vec<_> = files.into_iter().filter(|file| record.entry_for(file).is_none()).collect();
+    if new.is_empty() {
+        return Ok(());
+    }
+    record.paths.extend(new);
+    record.write(project)
+}
+
+/// Decides anew on the folder `name`, and returns the stored record. `old` is the record from before
+/// the import. The `ignored` files are held back in any case.
+pub(super) fn update(
+    project: &Project,
+    name: &str,
+    (old, ignored): (HeldBack, BTreeSet<String>),
+    report: &mut Vec<String>,
+) -> Result<HeldBack> {
     let folder = scope(&old, name);
     if !project.src().join(folder).exists() {
         return Ok(old);
     }
     let mut names = names_anew(project, name)?;
     unlist_private_pages(project, folder, &mut names, report)?;
-    let needed = read_for(project, &public_pages(project, &mut names)?)?;
+    let public = public_pages(project, &mut names)?;
+    let needed = read_for(project, &public)?;
     let is_needed = |file: &String| needed.contains(&format!("src/{file}"));
     let all = files_below(&project.src().join(folder), &mut Vec::new())?;
-    let all: Vec<_> = all.iter().map(|file| format!("{folder}/{}", key(file))).collect();
+    let all: Vec<_> = all.iter().map(|file| format!("{folder}/{file}")).collect();
 
     let (mut record, listed) = (old.outside(folder), listed_in(project, folder)?);
-    let mut held_back = BTreeSet::new();
+    let mut held_back = ignored;
     for page in all
         .iter()
         .filter(|file| file.ends_with(".md") && !listed.contains(*file) && !is_needed(file))
     {
-        let (name, text) =
-            (format!("src/{page}"), fs::read_to_string(project.src().join(page)).ok());
+        let name = format!("src/{page}");
         let reason = names.reason(&name)?;
-        if reason != Some(Reason::Ignored) && !is_of_the_course(&name) {
+        if !matches!(reason, Some(Reason::Ignored | Reason::Dot)) && !is_of_the_course(&name) {
             held_back.insert(page.clone());
-            let can_be_shown = tree::obstacle(&project.src(), page, text.as_deref()).is_none();
+            let can_be_shown = tree::obstacle_in(&project.src().join(page)).is_none();
             record.pages.extend((reason.is_none() && can_be_shown).then(|| page.clone()));
         }
     }
+    let Inventory { dotted, of_tools, .. } = Inventory::of(&project.src(), folder);
+    held_back.extend(dotted.into_iter().chain(of_tools));
     // The pages are safe even if the decision on their files fails.
     let mut of_pages = record.clone();
-    of_pages.extend(held_back.clone());
+    of_pages.paths.extend(held_back.clone());
     let files = Files::of_owner(project, &mut Names::with_record(project.root(), of_pages));
-    let code = files.iter().map(|files| &files.code);
-    let of_runs: BTreeSet<_> =
-        code.flat_map(|code| code.required.iter().chain(&code.named)).collect();
-    for (file, reason) in files.iter().flat_map(|files| &files.private) {
-        // A program may still need an attachment that no page uses.
-        let stays = matches!(reason, Reason::Ignored | Reason::Unneeded)
-            || is_needed(file)
-            || of_runs.contains(&format!("src/{file}"));
-        if Path::new(file).starts_with(folder) && !stays {
-            let end = if project.src().join(file).is_dir() && !project.src().join(file).is_symlink()
-            {
-                "/"
-            } else {
-                ""
-            };
-            held_back.insert(format!("{file}{end}"));
-        }
-    }
-    record.extend(with_whole_folders(folder, &all, &held_back));
+    let private = files.iter().flat_map(|files| &files.private);
+    held_back.extend(private.filter(|file| Path::new(file).starts_with(folder)).cloned());
+    record.paths.extend(with_whole_folders(folder, &all, &held_back));
     record.write(project)?;
     record::sort(project, folder, &record)?;
     files?;
     report.extend(changes(folder, &all, &held_back, &old, &record));
+    let used = attachments(project, &public)?;
+    let used =
+        all.iter().filter(|file| !file.ends_with(".md") && used.contains(&format!("src/{file}")));
+    report.extend(exposed::of_ignored(project, used)?);
     if has_rules_among_pages(project) {
         report.push(WITHOUT_REPOSITORY.into());
     }
@@ -93,8 +104,8 @@ fn changes(
     old: &HeldBack,
     new: &HeldBack,
 ) -> Vec<String> {
-    let kept =
-        held_back.iter().filter(|file| old.entry_for(file).is_none()).map(|file| reported(file));
+    let kept = held_back.iter().filter(|file| old.entry_for(file).is_none());
+    let kept = kept.map(|file| file.trim_end_matches('/').to_owned());
     let released =
         all.iter().filter(|file| old.entry_for(file).is_some() && new.entry_for(file).is_none());
     let heading = format!(
@@ -103,11 +114,6 @@ fn changes(
     let released =
         by_folder("No longer held back, so a commit gets them:", &released.cloned().collect());
     [by_folder(&heading, &kept.collect()), released].concat()
-}
-
-/// Returns the path under which a file is named: that of the dot folder around it, such as `.obsidian`, if there is one.
-fn reported(file: &str) -> String {
-    Files::reported(file).trim_end_matches('/').into()
 }
 
 /// Returns the owner's pages that a build publishes.
@@ -139,26 +145,31 @@ fn unlist_private_pages(
             private.insert(page);
         }
     }
-    if private.is_empty() {
+    unlist(project, &private, "are private now", report)
+}
+
+/// Takes these pages out of SUMMARY.md, and says in the report `why`.
+pub(super) fn unlist(
+    project: &Project,
+    pages: &BTreeSet<String>,
+    why: &str,
+    report: &mut Vec<String>,
+) -> Result<()> {
+    if pages.is_empty() {
         return Ok(());
     }
-    let file = project.src().join("SUMMARY.md");
-    let (text, removed) =
-        summary::without(&fs::read_to_string(&file).context("src/SUMMARY.md")?, &private);
-    write_private(
-        project,
-        UNLISTED,
-        &(text_in(&project.root().join(UNLISTED)).unwrap_or_default() + &removed),
-    )?;
-    fs::write(file, text).context("src/SUMMARY.md")?;
+    let (text, removed) = summary::without(&read_summary(project)?, pages);
+    let earlier = text_in(&project.root().join(UNLISTED)).unwrap_or_default();
+    write_private(project, UNLISTED, &(earlier + &removed))?;
+    change_summary(project, |_| text)?;
     report.push(format!(
-        "These pages are private now, so their lines have moved from src/SUMMARY.md to {UNLISTED}: src/{}.",
-        Vec::from_iter(private).join(", src/")
+        "These pages {why}, so their lines have moved from src/SUMMARY.md to {UNLISTED}: src/{}.",
+        Vec::from_iter(pages.iter().cloned()).join(", src/")
     ));
     Ok(())
 }
 
-/// Replaces the files of a folder by the folder, if all are held back and one is a page, or if its name begins with a dot.
+/// Replaces the files of a folder by the folder, if all are held back and one is a page.
 /// What the owner puts there later is then private too. A folder of pictures stays open for those of public pages.
 fn with_whole_folders(top: &str, all: &[String], held_back: &BTreeSet<String>) -> BTreeSet<String> {
     let around = |file: &'_ str| -> Vec<String> {
@@ -178,8 +189,7 @@ fn with_whole_folders(top: &str, all: &[String], held_back: &BTreeSet<String>) -
             *has_page.entry(folder).or_default() |= file.ends_with(".md");
         }
     }
-    let is_whole =
-        |folder: &String| !open.contains(folder) && (has_page[folder] || folder.contains("/."));
+    let is_whole = |folder: &String| !open.contains(folder) && has_page[folder];
     held_back
         .iter()
         .map(|file| around(file).into_iter().find(is_whole).unwrap_or_else(|| file.clone()))

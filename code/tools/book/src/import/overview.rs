@@ -6,16 +6,17 @@ use std::path::Path;
 use anyhow::Result;
 use front::course::markdown::decoded;
 use front::project::Project;
-use notes::dialects::{Comments, FrontMatter};
+use notes::dialects::{FrontMatter, visible, without_front_matter, without_html_comments};
 use notes::document::Document;
 use pages::index::public::held_back::{HeldBack, write_private};
 use pages::index::public::{Commit, Names, Reason, text_in};
 
-use super::{files_below, key, listed_in};
+use super::{files_below, listed_in};
 
 pub(super) const CAUTION: &str = "The import knows only the marks of privacy that the manual lists under \"What stays private\". It has not judged what these pages say.";
 
-pub(super) const FILES: &str = "New files that a commit gets, and the site may get, unless you move them out or git ignores them:";
+pub(super) const FILES: &str =
+    "New files that a commit gets, unless you move them out or git ignores them:";
 /// The files that earlier imports have named, one in each line. Whether git tracks a file says nothing of that.
 const NAMED: &str = "own/private/named.txt";
 
@@ -52,7 +53,7 @@ fn new_files(
 ) -> Result<BTreeSet<String>> {
     let (mut names, mut files) = (Names::new(project.root()), BTreeSet::new());
     for file in files_below(&project.src().join(name), &mut Vec::new())? {
-        let file = format!("{name}/{}", key(&file));
+        let file = format!("{name}/{file}");
         if !listed.contains(&file)
             && record.entry_for(&file).is_none()
             && names.reason(&format!("src/{file}"))? != Some(Reason::Ignored)
@@ -69,14 +70,15 @@ fn new_files(
     Ok(files)
 }
 
-/// Returns the lines about the text of these pages that an editor hides, but that others get.
+/// Returns the lines about the text of these pages that an editor hides, but that a commit gets.
 fn unseen_text<'a>(project: &Project, pages: impl Iterator<Item = &'a String>) -> Vec<String> {
-    let (mut commented, mut with_html, mut keys) = (Vec::new(), Vec::new(), BTreeSet::new());
+    let (mut commented, mut keys) = (Vec::new(), BTreeSet::new());
     for page in pages {
         let text = text_in(&project.src().join(page)).unwrap_or_default();
         let document = Document::of(&text);
-        commented.extend((!Comments::of(&document).closed.is_empty()).then_some(&**page));
-        with_html.extend(document.comments().next().map(|_| &**page));
+        let shown = without_html_comments(&visible(&document));
+        let has_comments = shown.text() != without_front_matter(&document).text();
+        commented.extend(has_comments.then_some(&**page));
         let front_matter = text.lines().take(FrontMatter::of(&text).lines);
         let pairs = front_matter
             .filter(|line| line.starts_with(char::is_alphanumeric))
@@ -89,12 +91,8 @@ fn unseen_text<'a>(project: &Project, pages: impl Iterator<Item = &'a String>) -
             Vec::from_iter(keys).join(", "),
         ),
         (
-            "warning: these pages have %%comments%% or the like. The site leaves them out, but a commit has them: src/",
+            "warning: these pages have comments. The site leaves them out, but a commit has them: src/",
             commented.join(", src/"),
-        ),
-        (
-            "warning: these pages have <!-- HTML comments -->, which stay in the site's source and in a commit: src/",
-            with_html.join(", src/"),
         ),
     ];
     lines
@@ -130,7 +128,7 @@ fn named_in_public(
         pages.iter().map(String::as_str).chain(["SUMMARY.md"]).filter(|_| !private.is_empty())
     {
         let text = text_in(&project.src().join(page)).unwrap_or_default();
-        // Links in comments count too, because a commit has these.
+        // Links in comments count too, if a commit has these.
         let starts = text
             .split("[[")
             .skip(1)

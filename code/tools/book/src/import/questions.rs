@@ -1,16 +1,17 @@
-//! Asks the owner before a new folder is listed, and remembers each refusal, so that no later import publishes that folder.
+//! Asks the owner before a page is listed, and remembers each refusal, so that no later import publishes
+//! that page.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Write as _};
+use std::io;
 
 use anyhow::{Result, ensure};
 use front::project::Project;
 use pages::index::public::held_back::write_private;
 use pages::index::public::text_in;
 
-use super::{listed_in, named};
+use super::{Import, listed_in, named, read_summary, summary, tree};
 
-/// The refused folders of `src/`, one in each line.
+/// The refused folders and pages of `src/`, one in each line.
 const RECORD: &str = "own/private/declined.txt";
 /// The end of a line that stands only for the pages directly in its folder.
 const ONLY_PAGES: &str = "*.md";
@@ -18,76 +19,124 @@ const ONLY_PAGES: &str = "*.md";
 /// A function that decides whether these pages of a folder below `src/` are published.
 pub type Ask<'a> = dyn FnMut(&str, &[&str]) -> Result<bool> + 'a;
 
-/// Asks the owner. Any answer but a yes is a no.
+/// The source of a yes for the new pages that do not opt in.
+pub enum Consent<'a> {
+    /// The owner is asked about each folder.
+    Asked(&'a mut Ask<'a>),
+    /// The owner has said yes to all, and takes back earlier refusals.
+    All,
+    /// Nobody can be asked, so these pages stay private.
+    Nobody,
+}
+
+/// Asks the owner, also if the output goes into a pipe. Any answer but a yes is a no.
 pub fn in_terminal(folder: &str, pages: &[&str]) -> Result<bool> {
-    print!(
-        "src/{folder} is new, with these pages: {}.\nTo keep only some private, press Ctrl-C and give them `publish: false`. Publish them all? [y/N] ",
+    eprint!(
+        "These pages are new in src/{folder}: {}.\nTo keep only some private, press Ctrl-C and give them `publish: false`. Publish them all? [y/N] ",
         pages.join(", ")
     );
-    io::stdout().flush()?;
     let mut answer = String::new();
-    ensure!(io::stdin().read_line(&mut answer)? > 0, "there was no answer, so nothing is imported");
+    ensure!(io::stdin().read_line(&mut answer)? > 0, "there was no answer, so no page is added");
     Ok(["y", "yes"].contains(&&*answer.trim().to_lowercase()))
 }
 
-/// Returns those of the public `pages` of `src/name` whose folders the owner has refused, now or before.
-pub(super) fn declined(
-    project: &Project,
-    name: &str,
-    pages: &BTreeSet<String>,
-    ask: &mut Ask<'_>,
-    report: &mut Vec<String>,
+/// Returns those of the `new` pages that may be listed. Each comes with whether it opts in.
+pub(super) fn accepted(
+    import: &mut Import<'_>,
+    new: &BTreeMap<String, bool>,
+    mut consent: Consent<'_>,
 ) -> Result<BTreeSet<String>> {
-    let (listed, mut record) = (listed_in(project, name)?, recorded(project));
-    let known: BTreeSet<_> = listed.iter().map(|page| split(page).0).collect();
-    let paths = pages.iter().map(|page| format!("{name}/{page}"));
-    let new: Vec<_> = paths.filter(|page| !listed.contains(page)).collect();
-    let mut folders = BTreeMap::<_, Vec<_>>::new();
-    for (folder, page) in new.iter().map(|page| split(page)) {
-        folders.entry(folder).or_default().push(page);
+    let (project, old) = (import.project, recorded(import.project));
+    let mut record = old.clone();
+    if matches!(consent, Consent::All) {
+        record.retain(|line| !line.starts_with(&import.below_src("")));
     }
-    let count = record.len();
-    for (folder, pages) in folders.iter().filter(|entry| !known.contains(entry.0)) {
-        if !is_refused(&record, folder) && !ask(folder, pages)? {
-            // To refuse the loose pages of a vault is not to refuse all its folders.
-            record.insert(format!("{folder}/{}", if *folder == name { ONLY_PAGES } else { "" }));
+    let [mut accepted, mut refused, mut unanswered] = <[BTreeSet<String>; 3]>::default();
+    for (folder, mut pages) in by_folder(import, new.keys())? {
+        let is_refused = |page: &mut String| is_refused(&record, &import.below_src(page));
+        refused.extend(pages.extract_if(.., is_refused));
+        accepted.extend(pages.extract_if(.., |page| new[page]));
+        let names: Vec<_> = pages.iter().map(|page| split(page).1).collect();
+        match &mut consent {
+            _ if pages.is_empty() => {}
+            Consent::All => accepted.extend(pages),
+            Consent::Nobody => unanswered.extend(pages),
+            Consent::Asked(ask) => {
+                if ask(&folder, &names)? {
+                    accepted.extend(pages);
+                } else {
+                    record.extend(refusal(import, &folder, &names)?);
+                    refused.extend(pages);
+                }
+            }
         }
     }
-    if record.len() > count {
-        store(project, &record)?;
+    if record != old {
+        write_private(
+            project,
+            RECORD,
+            &record.iter().flat_map(|line| [line, "\n"]).collect::<String>(),
+        )?;
     }
-    let refused = new.iter().filter(|page| is_refused(&record, split(page).0));
-    let refused: BTreeSet<_> = refused.map(|page| page[name.len() + 1..].to_owned()).collect();
     if !refused.is_empty() {
-        report.push(format!(
-            "Because you have said no to their folders, these pages stay private: {}. To be asked again, delete the folder's line in {RECORD}.",
+        import.report.push(format!(
+            "Because you have said no, these pages stay private: {}. To be asked again, delete their lines in {RECORD}.",
             named(&refused)
         ));
     }
-    Ok(refused)
+    if !unanswered.is_empty() {
+        import.report.push(format!(
+            "Because there is no terminal in which to ask you, these pages stay private: {}. To publish them, import again in a terminal, or with --all.",
+            named(&unanswered)
+        ));
+    }
+    Ok(accepted)
 }
 
-/// Forgets the refusals in `src/name`.
-pub(super) fn forget(project: &Project, name: &str) -> Result<()> {
-    let (refused, others): (BTreeSet<_>, _) =
-        recorded(project).into_iter().partition(|line| line.starts_with(&format!("{name}/")));
-    if refused.is_empty() { Ok(()) } else { store(project, &others) }
+/// Groups those of the pages that a yes would list, by their folders below `src/`.
+fn by_folder<'a>(
+    import: &Import<'_>,
+    pages: impl Iterator<Item = &'a String>,
+) -> Result<BTreeMap<String, Vec<String>>> {
+    let (contents, mut folders) = (read_summary(import.project)?, BTreeMap::<_, Vec<_>>::new());
+    for page in pages {
+        let (path, original) = (import.below_src(page), import.from.join(page));
+        let file = if original.exists() { original } else { import.copy(page) };
+        if !summary::names(&contents, &path)
+            && tree::can_list(&file)
+            && !tree::is_unspellable(&path)
+        {
+            folders.entry(split(&path).0.to_owned()).or_default().push(page.clone());
+        }
+    }
+    Ok(folders)
+}
+
+/// Returns the lines that record a no to these pages. It holds for a whole folder if that is new.
+fn refusal(import: &Import<'_>, folder: &str, names: &[&str]) -> Result<Vec<String>> {
+    Ok(if listed_in(import.project, folder)?.is_empty() {
+        // To refuse the loose pages of a vault is not to refuse all its folders.
+        vec![format!("{folder}/{}", if folder == import.name { ONLY_PAGES } else { "" })]
+    } else {
+        names.iter().map(|name| format!("{folder}/{name}")).collect()
+    })
+}
+
+/// Returns whether the owner has said no to a page of this import, or to a folder around it.
+pub(super) fn has_refused(import: &Import<'_>, page: &str) -> bool {
+    is_refused(&recorded(import.project), &import.below_src(page))
 }
 
 fn split(page: &str) -> (&str, &str) {
-    page.rsplit_once('/').unwrap_or_default()
+    page.rsplit_once('/').unwrap_or(("", page))
 }
 
-fn is_refused(record: &BTreeSet<String>, folder: &str) -> bool {
-    let folder = format!("{folder}/");
-    record.contains(&format!("{folder}{ONLY_PAGES}"))
-        || folder.match_indices('/').any(|(at, _)| record.contains(&folder[..=at]))
+fn is_refused(record: &BTreeSet<String>, page: &str) -> bool {
+    record.contains(page)
+        || record.contains(&format!("{}/{ONLY_PAGES}", split(page).0))
+        || page.match_indices('/').any(|(at, _)| record.contains(&page[..=at]))
 }
 
 fn recorded(project: &Project) -> BTreeSet<String> {
     text_in(&project.root().join(RECORD)).unwrap_or_default().lines().map(String::from).collect()
-}
-
-fn store(project: &Project, record: &BTreeSet<String>) -> Result<()> {
-    write_private(project, RECORD, &record.iter().flat_map(|line| [line, "\n"]).collect::<String>())
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use front::files::update as update_file;
 use front::project::Project;
 use pages::index::public::Names;
 use pages::index::public::held_back::{HeldBack, write_private};
@@ -13,6 +14,8 @@ use sha2::{Digest as _, Sha256};
 
 /// The part of the record that is not committed: that of private files, and of those that are yet to be judged.
 const PRIVATE: &str = "own/private/imports.json";
+/// The hashes of the files that an import was about to write when it was interrupted.
+const ANNOUNCED: &str = "own/private/announced.json";
 
 /// The hashes of each imported folder, by the path that leads there from the notebook.
 type Record = BTreeMap<String, Hashes>;
@@ -25,16 +28,39 @@ pub(super) fn hash(content: &[u8]) -> String {
 }
 
 /// Lets `work` change the hashes of a folder, and stores them even if it fails half-way.
-pub(super) fn update(
+pub(super) fn update<T>(
     project: &Project,
     folder: &Path,
-    work: impl FnOnce(&mut Hashes) -> Result<()>,
-) -> Result<()> {
+    work: impl FnOnce(&mut Hashes) -> Result<T>,
+) -> Result<T> {
     let (mut all, public) = read(project)?;
-    // Two folders of one name must not replace each other's files, so the key is the whole path.
-    let result = work(all.entry(relative(&project.root().canonicalize()?, folder)).or_default());
+    // This import's announcement will replace any earlier one.
+    write(project, all.clone(), &public)?;
+    let result = work(all.entry(key_of(project, folder)?).or_default());
     write(project, all, &public)?;
+    if project.root().join(ANNOUNCED).exists() {
+        fs::remove_file(project.root().join(ANNOUNCED)).context(ANNOUNCED)?;
+    }
     result
+}
+
+/// Notes the hashes that some copies are about to get, in case the import never stores its record.
+pub(super) fn announce(project: &Project, folder: &Path, hashes: &Hashes) -> Result<()> {
+    if hashes.is_empty() {
+        return Ok(());
+    }
+    let announced = Record::from([(key_of(project, folder)?, hashes.clone())]);
+    write_private(project, ANNOUNCED, &serde_json::to_string(&announced)?)
+}
+
+/// Two folders of one name must not replace each other's files, so the key is the whole path.
+fn key_of(project: &Project, folder: &Path) -> Result<String> {
+    Ok(relative(&project.root().canonicalize()?, folder))
+}
+
+/// Returns the path below `src/` of the copy of a file in the folder with this key.
+fn copy_of(key: &str, file: &str) -> String {
+    format!("{}/{file}", key.rsplit('/').next().unwrap_or(key))
 }
 
 /// Leaves in the committed record only those files of `src/name` whose copies are neither held back nor ignored.
@@ -43,7 +69,7 @@ pub(super) fn sort(project: &Project, name: &str, held_back: &HeldBack) -> Resul
     for (folder, hashes) in &all {
         let part = public.entry(folder.clone()).or_default();
         for (file, hash) in hashes {
-            let copy = format!("{}/{file}", folder.rsplit('/').next().unwrap_or(folder));
+            let copy = copy_of(folder, file);
             if !Path::new(&copy).starts_with(name) {
                 continue;
             }
@@ -71,6 +97,14 @@ fn read(project: &Project) -> Result<(Record, Record)> {
     for (folder, hashes) in &public {
         all.entry(folder.clone()).or_default().extend(hashes.clone());
     }
+    for (folder, hashes) in part(ANNOUNCED)? {
+        let is_written = |(file, announced): &(String, String)| {
+            let copy = fs::read(project.src().join(copy_of(&folder, file)));
+            copy.is_ok_and(|copy| hash(&copy) == *announced)
+        };
+        let written: Hashes = hashes.into_iter().filter(is_written).collect();
+        all.entry(folder).or_default().extend(written);
+    }
     Ok((all, public))
 }
 
@@ -91,7 +125,7 @@ fn write(project: &Project, all: Record, committed: &Record) -> Result<()> {
         write_private(project, PRIVATE, &text(&private)?)?;
     }
     if is_wanted(&public, FILE) {
-        fs::write(project.root().join(FILE), text(&public)?).context(FILE)?;
+        update_file(&project.root().join(FILE), text(&public)?).context(FILE)?;
     }
     Ok(())
 }

@@ -1,5 +1,7 @@
 mod code;
 mod commits;
+mod interruptions;
+mod mirror;
 mod released;
 
 use notes::fixture::Fixture;
@@ -21,10 +23,15 @@ fn write(fixture: &Fixture, name: &str, content: impl AsRef<[u8]>) {
     fs::write(path, content).unwrap();
 }
 
+/// Imports a folder, and says yes to every question.
+fn agreeing(project: &Project, folder: &Path) -> Result<Vec<String>> {
+    run(project, folder, Consent::Asked(&mut |_, _| Ok(true)))
+}
+
 /// Imports a folder, and returns the report and SUMMARY.md.
 fn import(fixture: &Fixture, folder: &str) -> (String, String) {
     let project = fixture.project();
-    let report = run(project, &project.root().join(folder), false).unwrap().join("\n");
+    let report = agreeing(project, &project.root().join(folder)).unwrap().join("\n");
     (report, fs::read_to_string(project.src().join("SUMMARY.md")).unwrap())
 }
 
@@ -113,7 +120,7 @@ fn a_folder_that_cannot_be_imported_is_refused_with_the_cause() {
         ("src", "not a folder of notes"),
         ("gone", "gone"),
     ] {
-        let error = run(project, &project.root().join(folder), false).unwrap_err().to_string();
+        let error = agreeing(project, &project.root().join(folder)).unwrap_err().to_string();
         assert!(error.contains(cause), "{error}");
     }
     assert_eq!(fs::read_to_string(project.src().join("SUMMARY.md")).unwrap(), SUMMARY);
@@ -264,7 +271,6 @@ fn only_the_attachments_of_public_text_are_copied() {
     let mut files = vec![
         ("v/a.md", page),
         ("v/draft.md", &draft),
-        ("v/.gitignore", "diary/"),
         ("v/demo/index.html", "<img src=\"../inner.png\">"),
         ("v/part.txt", "![](nested.png)"),
         ("v/main.rs", "mod more;"),
@@ -285,37 +291,11 @@ fn only_the_attachments_of_public_text_are_copied() {
         ]
         .map(|it| (it, "")),
     );
+    files.push(("v/.gitignore", "diary/"));
     let fixture = notebook(&files);
     import(&fixture, "v");
     for (index, (file, _)) in files.iter().enumerate() {
         assert_eq!(fixture.project().src().join(file).exists(), index < copied, "{file}");
-    }
-}
-
-#[test]
-fn an_import_fails_if_the_edited_copy_of_a_private_note_is_still_public() {
-    let fixture = imported();
-    write(&fixture, "v/a.md", DRAFT);
-    write(&fixture, "src/v/a.md", "mine");
-    let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
-    assert!(error.to_string().contains("would still be published"), "{error}");
-    assert_eq!(read(&fixture, "src/v/a.md"), "mine");
-}
-
-#[test]
-fn an_import_fails_if_a_note_has_moved_to_a_private_place_without_its_copy() {
-    for (place, start) in [
-        ("v/diary/a.md", String::new()),
-        ("v/b.md", DRAFT.to_owned()),
-        ("v/b.md", DRAFT.to_owned() + &"More.\n".repeat(20)),
-    ] {
-        let fixture = imported();
-        write(&fixture, "v/.gitignore", "diary");
-        write(&fixture, "v/other.md", "");
-        write(&fixture, "v/a.md", start + NOTE);
-        rename(&fixture, "v/a.md", place);
-        let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
-        assert!(error.to_string().contains("src/v/a.md would still be published"), "{error}");
     }
 }
 
@@ -331,21 +311,13 @@ fn a_title_follows_its_page_unless_the_owner_has_chosen_it() {
 
 #[test]
 fn an_import_fails_if_an_edited_copy_shows_what_has_become_a_comment() {
-    let fixture = imported();
-    write(&fixture, "v/a.md", format!("%%{NOTE}%%"));
-    write(&fixture, "src/v/a.md", format!("{NOTE}Mine."));
-    let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
-    assert!(error.to_string().contains("now a comment"), "{error}");
-}
-
-#[test]
-fn an_import_fails_if_an_old_picture_would_be_published_for_its_successor() {
-    let fixture = notebook(&[("v/a.md", "![[p.png]]"), ("v/p.png", "")]);
-    import(&fixture, "v");
-    write(&fixture, "v/p.png", "redacted");
-    rename(&fixture, "v/p.png", "v/img/p.png");
-    let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
-    assert!(error.to_string().starts_with("src/v/p.png would be published"), "{error}");
+    for comment in [format!("%%{NOTE}%%"), format!("<!--\n{NOTE}-->")] {
+        let fixture = imported();
+        write(&fixture, "v/a.md", comment);
+        write(&fixture, "src/v/a.md", format!("{NOTE}Mine."));
+        let error = agreeing(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
+        assert!(error.to_string().contains("now a comment"), "{error}");
+    }
 }
 
 #[test]
@@ -378,7 +350,7 @@ fn if_some_pages_opt_in_the_others_wait_for_the_owner() {
     assert!(summary.contains("Gossip") && !summary.contains("Journal"));
     assert!(!project.src().join("v/scan.png").exists());
 
-    run(project, &project.root().join("v"), true).unwrap();
+    run(project, &project.root().join("v"), Consent::All).unwrap();
     let (report, summary) = import(&fixture, "v");
     assert!(summary.contains("Journal") && project.src().join("v/scan.png").exists());
     assert!(report.contains("selection: Journal.md. They stay published"), "{report}");
@@ -481,40 +453,12 @@ fn pages_that_look_private_are_held_back_and_their_neighbours_are_not() {
 }
 
 #[test]
-fn the_picture_of_a_deleted_page_is_not_taken_for_an_old_version_of_its_namesake() {
-    let fixture = notebook(&[
-        ("v/A.md", "![](A/image.png)"),
-        ("v/A/image.png", "one"),
-        ("v/B.md", "![](B/image.png)"),
-        ("v/B/image.png", "another"),
-    ]);
-    import(&fixture, "v");
-    let from = fixture.project().root().join("v");
-    fs::remove_file(from.join("A.md")).and_then(|()| fs::remove_dir_all(from.join("A"))).unwrap();
-    write(&fixture, "v/B.md", "---\npublish: false\n---\n![](B/image.png)");
-    let (report, _) = import(&fixture, "v");
-    assert!(report.contains("its original is gone"), "{report}");
-}
-
-#[test]
 fn pages_that_were_chosen_in_the_dialog_of_obsidian_publish_are_not_guessed() {
     let settings = ("v/.obsidian/publish.json", r#"{"included": [], "excluded": []}"#);
     let fixture = notebook(&[("v/Diary.md", ""), settings]);
     let from = fixture.project().root().join("v");
-    let error = run(fixture.project(), &from, false).unwrap_err().to_string();
+    let error = agreeing(fixture.project(), &from).unwrap_err().to_string();
     assert!(error.contains("stay private: Diary.md") && error.contains("--all"), "{error}");
-}
-
-#[test]
-fn an_import_fails_if_a_listed_page_has_moved_to_a_place_that_is_held_back() {
-    let fixture = notebook(&[("v/a.md", "# A\n"), ("v/Mock exam.md", "# Marks\n")]);
-    import(&fixture, "v");
-    let (project, from) = (fixture.project(), fixture.project().root().join("v"));
-    write(&fixture, "v/Private/Mock exam.md", "# Marks\n");
-    fs::remove_file(from.join("Mock exam.md")).unwrap();
-    let error = run(project, &from, false).unwrap_err().to_string();
-    assert!(error.contains("src/v/Mock exam.md would still be published"), "{error}");
-    assert!(!read(&fixture, "src/SUMMARY.md").contains("Private"));
 }
 
 #[test]
@@ -526,7 +470,6 @@ fn exercises_in_python_come_along_unless_their_pages_are_private() {
         ("log/ex24/README.md", "# Clocks\n"),
         ("log/ex24/main.py", "import vectors"),
         ("log/ex24/vectors.py", ""),
-        ("log/ex24/found-by-listing.txt", ""),
         ("log/ex25/main.py", "sys.path.append('../lib'); import net; open('../data/a.json')"),
         ("log/lib/net.py", ""),
         ("log/data/a.json", ""),
@@ -534,6 +477,7 @@ fn exercises_in_python_come_along_unless_their_pages_are_private() {
     ];
     let left = [
         ("log/data/marks.txt", ""),
+        ("log/ex24/feedback.txt", ""),
         ("log/ex24/venv/pyvenv.cfg", ""),
         ("log/ex24/venv/lib/pip/main.py", ""),
         ("log/ex26/main.py", ""),

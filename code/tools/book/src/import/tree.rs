@@ -11,6 +11,8 @@ use notes::dialects::{FrontMatter, property, visible, without_comments};
 use notes::document::Document;
 use pages::index::public::{Reason, reason_for_page};
 
+use super::original::has_open_comment;
+
 /// The tables of contents of other tools. They give an order, and are no pages.
 const CONTENTS: [&str; 2] = ["summary.md", "_sidebar.md"];
 
@@ -28,24 +30,23 @@ pub(super) struct Node {
 /// The texts of the pages of a folder, by their paths from that folder.
 type Texts<'a> = BTreeMap<&'a str, &'a str>;
 
-/// Reads the folder with this path below `src`. Pages that cannot be listed are named in the `report`.
+/// Reads the `public` pages of the folder with this path below `src`. Pages that cannot be listed are named in the `report`.
 pub(super) fn read(
     project: &Project,
     folder: &str,
-    held_back: &BTreeSet<String>,
+    public: &BTreeSet<String>,
     report: &mut Vec<String>,
 ) -> Result<Option<Node>> {
     let src = &project.src();
     let mut names = super::names_anew(project, folder)?;
     let mut pages = Vec::new();
-    for file in super::files_below(&src.join(folder), report)? {
-        let name = super::key(&file);
-        if !super::is_markdown(&name) || held_back.contains(&name) {
+    for name in super::files_below(&src.join(folder), report)? {
+        if !super::is_markdown(&name) {
             continue;
         }
-        let text = fs::read_to_string(src.join(folder).join(&file));
+        let file = src.join(folder).join(&name);
+        let text = fs::read_to_string(&file);
         let page = format!("src/{folder}/{name}");
-        // Unlisted, a private page is safe even from a build without the preprocessor.
         if let Some(reason) =
             reason_for_page(&mut names, &page, text.as_deref().unwrap_or_default())?
         {
@@ -60,10 +61,14 @@ pub(super) fn read(
             }
             continue;
         }
-        match obstacle(src, &format!("{folder}/{name}"), text.as_deref().ok()) {
+        let in_path = is_unspellable(&page)
+            .then_some("its path has a sign that SUMMARY.md cannot hold: rename it");
+        match obstacle(&file, text.as_deref().ok()).or(in_path) {
             Some(why) => {
                 report.push(format!("warning: src/{folder}/{name} is not listed, because {why}"));
             }
+            // A table of contents only gives the order.
+            None if !public.contains(&name) && can_list(&file) => {}
             None => pages.push((
                 name,
                 without_comments(&Document::of(text?.trim_start_matches('\u{feff}')))
@@ -75,21 +80,46 @@ pub(super) fn read(
     Ok(node(folder, pages.iter().map(|(name, text)| (&**name, &**text)).collect(), ""))
 }
 
-/// Returns the reason why a page cannot be listed, if there is one.
-pub(super) fn obstacle(src: &Path, page: &str, text: Option<&str>) -> Option<&'static str> {
+/// Returns whether a file would get a line in SUMMARY.md if it were public.
+pub(super) fn can_list(file: &Path) -> bool {
+    let text = fs::read_to_string(file).ok();
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    obstacle(file, text.as_deref()).is_none() && !is_contents(&name, &text.unwrap_or_default())
+}
+
+/// Returns the reason why a file cannot be a page, if there is one.
+pub(super) fn obstacle_in(file: &Path) -> Option<&'static str> {
+    obstacle(file, fs::read_to_string(file).ok().as_deref())
+}
+
+fn obstacle(file: &Path, text: Option<&str>) -> Option<&'static str> {
     let Some(text) = text else { return Some("it is not text in UTF-8: save it in that encoding") };
-    let (folder, name) = page.rsplit_once('/')?;
+    let name = file.file_name()?.to_string_lossy();
     if !name.ends_with(".md") {
         Some("its name does not end in .md")
-    } else if page.contains(['<', '>', '\\', '\n', '\t']) || decoded(page) != page {
-        Some("its path has a sign that SUMMARY.md cannot hold: rename it")
-    } else if name.eq_ignore_ascii_case("README.md") && src.join(folder).join("index.md").exists() {
+    } else if has_open_comment(text) {
+        Some(
+            "it has a comment whose end is unclear: close each `%%`, and begin `<!--` below an empty line",
+        )
+    } else if name.eq_ignore_ascii_case("README.md") && file.with_file_name("index.md").exists() {
         Some("it would have the address of the index.md beside it")
     } else if name.ends_with(".excalidraw.md") || !property(text, "excalidraw-plugin").is_empty() {
         Some("it is a drawing of Excalidraw: export it as SVG or PNG")
     } else {
         None
     }
+}
+
+/// Returns whether SUMMARY.md cannot spell a path.
+pub(super) fn is_unspellable(page: &str) -> bool {
+    page.contains(['<', '>', '\\', '\n', '\t']) || decoded(page) != page
+}
+
+/// A page may be called Summary, too, so most lines of a table of contents must be links.
+fn is_contents(name: &str, text: &str) -> bool {
+    let links = text.lines().filter(|line| line.contains("](")).count();
+    CONTENTS.contains(&&*name.to_lowercase())
+        && 2 * links > text.lines().filter(|line| !line.trim().is_empty()).count()
 }
 
 /// Returns the node of a folder, unless it has no page. `above` are the tables of contents of the folders around it.
@@ -100,14 +130,9 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
         texts.remove_entry(file)
     };
     let own = ["index.md", "README.md", &format!("{name}.md")].into_iter().find_map(&mut take);
-    // A page may be called Summary, too.
-    let is_list = |text: &str| {
-        2 * text.lines().filter(|it| it.contains("](")).count()
-            > text.lines().filter(|it| !it.trim().is_empty()).count()
-    };
     let mut contents = String::new();
     texts.retain(|file, text| {
-        let is_contents = CONTENTS.contains(&&*file.to_lowercase()) && is_list(text);
+        let is_contents = is_contents(file, text);
         contents.extend(is_contents.then(|| decoded(text).to_lowercase()));
         !is_contents
     });

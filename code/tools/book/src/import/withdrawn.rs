@@ -1,113 +1,181 @@
-//! Finds the copies that are still public although their originals have become private. An import never changes an edited
-//! copy and never deletes one, so only the owner can withdraw these.
+//! Withdraws the copies whose originals are gone or have become private. An edited copy is never moved
+//! or changed: at most, it loses its line in SUMMARY.md.
 
 use std::collections::BTreeSet;
-use std::ffi::OsStr;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Error, Result, ensure};
-use front::course::listed_pages;
+use anyhow::{Context as _, Error, Result, ensure};
+use front::course::{is_of_the_course, listed_pages};
+use front::files::replace;
 use front::project::Project;
-use notes::dialects::{Comments, FrontMatter, visible};
+use notes::conventions::is_other_version;
+use notes::dialects::{Comments, FrontMatter, visible, without_html_comments};
 use notes::document::Document;
-use pages::index::public::{Names, Publication, Reason, attachments, reason_for_page, text_in};
+use pages::index::public::held_back::make_private_folder;
+use pages::index::public::{Publication, attachments, text_in};
 
-use super::{files_below, key};
+use super::opting_in::Signs;
+use super::record::{Hashes, hash};
+use super::selection::Selection;
+use super::{Import, doubts, is_page, listed_in, named, original, out_of_git, questions};
 
-/// Fails if the folder `src/name` has such a copy, because a warning would be too easy to miss.
-pub(super) fn refuse_public_copies(
-    project: &Project,
-    from: &Path,
-    name: &str,
-    held_back: &BTreeSet<String>,
+/// The folder for the copies of deleted originals, by their paths below `src/`. Such a copy may be the
+/// last one.
+const KEPT: &str = "own/private/withdrawn";
+
+/// Takes the pages out of SUMMARY.md whose originals are private now, or are gone.
+pub(super) fn unlist(import: &mut Import<'_>, signs: &Signs, hashes: &Hashes) -> Result<()> {
+    let mut withdrawn = BTreeSet::new();
+    for page in import.listed()? {
+        let Some(copy) = text_in(&import.copy(&page)) else { continue };
+        let is_withdrawn = if import.from.join(&page).exists() {
+            has_become_private(import, signs, &page, &copy, hashes)?
+        } else {
+            hashes.contains_key(&page)
+                && (import.is_unedited(&page, hashes)?
+                    || has_moved_to_privacy(import, signs, &copy))
+        };
+        withdrawn.extend(is_withdrawn.then(|| import.below_src(&page)));
+    }
+    out_of_git::unlist(import.project, &withdrawn, "are private now, or gone", &mut import.report)
+}
+
+/// An owner may have listed a page in spite of a selection or a doubt, so these count only if they are new.
+fn has_become_private(
+    import: &Import<'_>,
+    signs: &Signs,
+    page: &str,
+    copy: &str,
+    hashes: &Hashes,
+) -> Result<bool> {
+    if signs.private.contains(page) || signs.excluded.contains(page) {
+        return Ok(true);
+    }
+    let file = import.from.join(page);
+    if hashes.get(page) == Some(&hash(&original::for_copy(&file)?)) {
+        return Ok(false);
+    }
+    let text = text_in(&file).unwrap_or_default();
+    let looks_private = |text: &str| doubts::looks_private(&import.from, page, text);
+    let [copy_opts_in, opts_in] = [copy, &text].map(|text| FrontMatter::of(text).opts_in());
+    Ok(copy_opts_in && !opts_in || !opts_in && looks_private(&text) && !looks_private(copy))
+}
+
+/// Returns whether an original that is not public has most of a copy's text. Obsidian's `.trash` has
+/// deleted pages, and an old version does not show that its page has become private.
+fn has_moved_to_privacy(import: &Import<'_>, signs: &Signs, copy: &str) -> bool {
+    let says_nothing = |page: &str| {
+        page.starts_with(".trash/") || is_other_version(page) && !page.contains("_drafts/")
+    };
+    let refused = signs.open.keys().filter(|page| questions::has_refused(import, page));
+    let lists = [&signs.private, &signs.excluded, &signs.unselected, &signs.doubtful];
+    let mut pages = lists.into_iter().flatten().chain(refused).filter(|page| !says_nothing(page));
+    pages.any(|page| text_in(&import.from.join(page)).is_some_and(|text| has_most_of(&text, copy)))
+}
+
+/// Removes the unedited copies that are not in the `selection`, unless other pages need them.
+pub(super) fn remove_copies(
+    import: &mut Import<'_>,
+    selection: &Selection,
+    hashes: &mut Hashes,
 ) -> Result<()> {
-    let private = private_originals(from, held_back)?;
-    let mut found = Vec::new();
-    let mut pages = listed_pages(&Publication::of(project)?.project).map_err(Error::msg)?;
-    pages.retain(|page| Path::new(page).starts_with(name) && project.src().join(page).exists());
-    for page in &pages {
-        let file = &page[name.len() + 1..];
-        let Some(copy) = text_in(&project.src().join(page)) else { continue };
-        let is_orphan = !from.join(file).exists();
-        let original = private
-            .iter()
-            .find(|(path, text)| path == file || is_orphan && has_most_of(text, &copy));
-        found.extend(original.map(|(path, _)| {
+    let mut unwanted: Vec<_> = hashes.keys().cloned().collect();
+    unwanted.retain(|file| !selection.files.contains(file) && import.copy(file).exists());
+    let needed =
+        if unwanted.is_empty() { BTreeSet::new() } else { needed_by_others(import, hashes)? };
+    let name_of = |file: &str| Path::new(file).file_name().map(|name| name.to_ascii_lowercase());
+    let new_names: BTreeSet<_> = selection.files.iter().map(|file| name_of(file)).collect();
+    let mut removed = BTreeSet::new();
+    for file in unwanted {
+        let (path, is_gone) = (import.below_src(&file), !import.from.join(&file).exists());
+        // A link finds a file by its name, so an old one would be shown in place of its successor.
+        let is_outdated = is_gone && new_names.contains(&name_of(&file));
+        let why = if !import.is_unedited(&file, hashes)? {
+            "you have edited it"
+        } else if needed.contains(&format!("src/{path}")) && !is_outdated && !is_page(&file) {
+            "a page of yours uses it"
+        } else {
+            remove(import, &file, is_gone)
+                .with_context(|| format!("cannot withdraw src/{path}"))?;
+            hashes.remove(&file);
+            removed.insert(file);
+            continue;
+        };
+        import.report.extend(is_gone.then(|| {
             format!(
-                "{} is private, but its copy src/{page} would still be published: add `publish: false` to the copy's front matter",
-                from.join(path).display()
+                "warning: the original of src/{path} is gone, but the copy stays, because {why}"
             )
         }));
-        if text_in(&from.join(file)).is_some_and(|original| shows_a_comment_of(&copy, &original)) {
-            found.push(format!("src/{page} would still publish text that is now a comment in its original: make it one in the copy too"));
-        }
     }
-    // A page whose original is gone keeps its attachments, and a file of the same name belongs to another page.
-    pages.retain(|page| from.join(&page[name.len() + 1..]).exists());
-    found.extend(replaced_attachments(project, from, name, &pages)?);
-    ensure!(found.is_empty(), "{}", found.join("\n"));
+    hashes.retain(|file, _| import.copy(file).exists() || import.from.join(file).exists());
+    if !removed.is_empty() {
+        import.report.push(format!(
+            "Withdrawn from src/{}: {}. Those whose originals are gone are in {KEPT}.",
+            import.name,
+            named(&removed)
+        ));
+    }
     Ok(())
 }
 
-/// Names the attachments that these pages still use, although their originals have given way to other files of the same name.
-fn replaced_attachments(
-    project: &Project,
-    from: &Path,
-    name: &str,
-    pages: &[String],
-) -> Result<Vec<String>> {
-    let originals = files_below(from, &mut Vec::new())?;
-    let used = attachments(project, pages)?;
-    let folder = format!("src/{name}/");
-    let content = |file: &Path| fs::read(project.root().join(&folder).join(file)).ok();
-    let name_of = |file: &Path| file.file_name().map(OsStr::to_ascii_lowercase);
-    let mut found = Vec::new();
-    for old in used.iter().filter_map(|it| it.strip_prefix(&folder)).map(Path::new) {
-        if from.join(old).exists() || old.extension().is_some_and(|it| it == "md") {
+/// Returns the files that the public pages need which the owner has written or edited.
+fn needed_by_others(import: &Import<'_>, hashes: &Hashes) -> Result<BTreeSet<String>> {
+    let (project, mut pages) = (import.project, Vec::new());
+    for page in listed_pages(&Publication::of(project)?.project).map_err(Error::msg)? {
+        if is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(&page)).is_none()
+        {
             continue;
         }
-        let is_successor = |new: &&PathBuf| {
-            name_of(new) == name_of(old)
-                && !used.contains(&format!("{folder}{}", key(new)))
-                && content(new).zip(content(old)).is_some_and(|(new, old)| new != old)
-        };
-        if let Some(new) = originals.iter().find(is_successor) {
+        match page.strip_prefix(&import.below_src("")) {
+            Some(file) if import.is_unedited(file, hashes)? => {}
+            _ => pages.push(page),
+        }
+    }
+    attachments(project, &pages)
+}
+
+fn remove(import: &Import<'_>, file: &str, is_the_last: bool) -> Result<()> {
+    let copy = import.copy(file);
+    if is_the_last {
+        make_private_folder(import.project)?;
+        replace(&import.project.root().join(KEPT).join(import.below_src(file)), fs::read(&copy)?)?;
+    }
+    fs::remove_file(&copy)?;
+    // Only an empty folder can be removed.
+    for folder in Path::new(file).ancestors().skip(1).filter(|folder| *folder != Path::new("")) {
+        let _ = fs::remove_dir(import.copy("").join(folder));
+    }
+    Ok(())
+}
+
+/// Fails if an edited copy in `src/name` publishes what its original now has in a comment. Only the
+/// owner can mend that, and a warning would be too easy to miss.
+pub(super) fn refuse_shown_comments(project: &Project, from: &Path, name: &str) -> Result<()> {
+    let mut found = Vec::new();
+    for page in listed_in(&Publication::of(project)?.project, name)? {
+        let texts =
+            text_in(&project.src().join(&page)).zip(text_in(&from.join(&page[name.len() + 1..])));
+        if texts.is_some_and(|(copy, original)| shows_a_comment_of(&copy, &original)) {
             found.push(format!(
-                "{folder}{} would be published in the place of the newer {}: delete it",
-                key(old),
-                key(new)
+                "src/{page} would still publish text that is now a comment in its original: make it one in the copy too"
             ));
         }
     }
-    Ok(found)
+    ensure!(found.is_empty(), "{}", found.join("\n"));
+    Ok(())
 }
 
 /// Returns whether a copy shows a line that its original has only in a comment.
 fn shows_a_comment_of(copy: &str, original: &str) -> bool {
     let page = Document::of(original);
-    let [in_copy, in_original] = [&Document::of(copy), &page].map(visible);
-    let comments =
+    let shown = |page: &Document| without_html_comments(&visible(page));
+    let [in_copy, in_original] = [&Document::of(copy), &page].map(shown);
+    let marked =
         Comments::of(&page).closed.into_iter().map(|bytes| original[bytes].trim_matches('%'));
+    let comments = marked.chain(page.comments().map(|(words, _)| words));
     let mut lines = comments.flat_map(str::lines).map(str::trim);
     lines.any(|line| in_copy.text().contains(line) && !in_original.text().contains(line))
-}
-
-/// Returns the path and the text of each private page. Obsidian's `.trash` has the deleted ones, whose copies are kept.
-/// An old version or a conflict copy does not show that its page has become private.
-fn private_originals(folder: &Path, held_back: &BTreeSet<String>) -> Result<Vec<(String, String)>> {
-    let mut names = Names::new(folder);
-    let mut private = Vec::new();
-    let files = files_below(folder, &mut Vec::new())?.into_iter().map(|file| key(&file));
-    for page in files.filter(|it| it.ends_with(".md") && !it.starts_with(".trash/")) {
-        let text = text_in(&folder.join(&page)).unwrap_or_default();
-        let reason = reason_for_page(&mut names, &page, &text)?;
-        let is_private = reason.is_some_and(|it| it != Reason::Backup || page.contains("_drafts/"));
-        if is_private || held_back.contains(&page) {
-            private.push((page, text));
-        }
-    }
-    Ok(private)
 }
 
 fn has_most_of(text: &str, copy: &str) -> bool {

@@ -55,11 +55,27 @@ impl Builder {
         if pages.iter().any(|page| Some(page.as_str()) == first) {
             files.push("index.html".into());
         }
+        self.add_new_files()?;
         // A page that SUMMARY.md does not name has not been built.
         for file in files.iter().filter(|file| self.single.join(file).is_file()) {
             // A reader gets the old page or the new one, never a part of it.
             fs::rename(self.single.join(file), self.folders[1].join(file))
                 .with_context(|| file.display().to_string())?;
+        }
+        Ok(())
+    }
+
+    /// Shows the files that the edited pages have begun to use, such as a new picture.
+    fn add_new_files(&self) -> Result<()> {
+        let mut files = Vec::new();
+        shell::list_files(&self.single, &mut files);
+        for (file, ..) in files {
+            let shown = self.folders[1].join(file.strip_prefix(&self.single)?);
+            if !shown.exists() && file.extension().is_none_or(|ending| ending != "html") {
+                fs::create_dir_all(shown.with_file_name(""))
+                    .and_then(|()| fs::rename(&file, &shown))
+                    .with_context(|| shown.display().to_string())?;
+            }
         }
         Ok(())
     }
@@ -106,6 +122,9 @@ mod tests {
                     build.only.map_or("old", |only| if is_wanted(only) { "new" } else { "" });
                 fs::write(build.folder.join(file).with_extension("html"), text).unwrap();
             }
+            if build.only.is_some() {
+                fs::write(build.folder.join("sub/picture.png"), "new").unwrap();
+            }
             Ok(true)
         };
         let mut builder = Builder::new(folder.path(), Box::new(build));
@@ -113,6 +132,7 @@ mod tests {
         let read = |page: &str| fs::read_to_string(shown.join(page)).unwrap();
         builder.build_only(&["sub/b.md".into()], Some("a.md")).unwrap();
         assert_eq!(["index.html", "a.html", "sub/b.html"].map(read), ["old", "old", "new"]);
+        assert_eq!(read("sub/picture.png"), "new");
         builder.build_only(&["a.md".into()], Some("a.md")).unwrap();
         assert_eq!(
             ["index.html", "a.html"].map(read),

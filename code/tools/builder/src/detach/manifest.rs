@@ -41,7 +41,8 @@ impl Manifest {
 
     fn write(&self, text: &str) -> Result<()> {
         let file = self.folder.join("Cargo.toml");
-        fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))
+        front::files::replace(&file, text)
+            .with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// Returns the repository and the revision that the project names already.

@@ -63,13 +63,11 @@ pub(crate) fn target() -> PathBuf {
 /// Returns the course's files, without those that every build writes.
 pub(crate) fn files(project: &Project) -> BTreeMap<String, Vec<u8>> {
     let mut files = Vec::new();
-    for part in
-        ".cargo LICENSE-APACHE LICENSE-CC-BY-SA LICENSE-MIT README.md book.toml code src".split(' ')
-    {
+    let parts =
+        ".cargo .staged/mdbook/SUMMARY.md LICENSE-APACHE LICENSE-CC-BY-SA LICENSE-MIT README.md";
+    for part in parts.split(' ').chain(["book.toml", "code", "src"]) {
         list_files(&project.root().join(part), &mut files);
     }
     let files = files.iter().map(|(path, ..)| (project.name_of(path), fs::read(path).unwrap()));
-    files
-        .filter(|(name, _)| !name.starts_with("src/bundles/") && !name.ends_with("head.hbs"))
-        .collect()
+    files.filter(|(name, _)| !name.ends_with("head.hbs")).collect()
 }

@@ -43,9 +43,9 @@ impl Repository {
     /// Copies the notebook's files as they are now.
     fn copy_notebook(&self) {
         let (real, mut files) = (Project::find().unwrap(), Vec::new());
-        for part in
-            [".gitattributes", ".gitignore", "LICENSE-MIT", "README.md", "book.toml", "src", "code"]
-        {
+        let parts =
+            ".gitattributes .gitignore .staged/mdbook/SUMMARY.md LICENSE-MIT README.md book.toml";
+        for part in parts.split(' ').chain(["src", "code"]) {
             list_files(&real.root().join(part), &mut files);
         }
         for (path, ..) in files {

@@ -11,7 +11,7 @@ pub struct Edits {
     replacements: Vec<(Range<usize>, String)>,
     appended: String,
     warnings: Vec<(usize, String)>,
-    /// The files that the new text loads: their paths in `src/bundles`, and their contents.
+    /// The files that the new text loads: their paths in the site's folder `bundles`, and their contents.
     pub files: Vec<(String, String)>,
 }
 

@@ -9,7 +9,6 @@ use front::course::listed_pages;
 use front::project::{Project, list_files};
 use notes::dialects::property;
 use notes::page::Page;
-use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 use xxhash_rust::xxh64::Xxh64;
 
@@ -100,12 +99,10 @@ impl<'a> Inputs<'a> {
 
     fn read(&self) -> BTreeMap<String, Vec<String>> {
         let (src, mut files) = (self.project.src(), BTreeMap::<_, Vec<_>>::new());
-        let (made, all) = (src.join(FOLDER), WalkDir::new(&src).follow_links(true));
-        let entries = all.sort_by_file_name().into_iter().filter_entry(|entry| {
-            // Obsidian keeps deleted files in `.trash`, and no link leads there.
-            let is_history = [".git", ".trash"].iter().any(|name| entry.file_name() == *name);
-            !is_history && (entry.depth() != 1 || entry.path() != made)
-        });
+        let all = WalkDir::new(&src).follow_links(true).sort_by_file_name().into_iter();
+        // Obsidian keeps deleted files in `.trash`, and no link leads there.
+        let entries = all
+            .filter_entry(|entry| [".git", ".trash"].iter().all(|name| entry.file_name() != *name));
         for entry in entries.flatten().filter(|entry| entry.file_type().is_file()) {
             let name = folded(&entry.file_name().to_string_lossy());
             files
@@ -113,7 +110,7 @@ impl<'a> Inputs<'a> {
                 .or_default()
                 .extend(entry.path().strip_prefix(&src).map(with_slashes));
         }
-        // Only a preview adds pages, and its server has their attachments.
+        // Only a preview adds pages, and only it has their attachments.
         if !self.project.added().is_empty() {
             for (file, _) in private_attachments(self.project) {
                 let name = folded(file.rsplit('/').next().unwrap_or(&file));

@@ -172,17 +172,10 @@ impl<'a> Exercises<'a> {
         let mut of_runs = Needs::default();
         self.runs.iter().for_each(|placed| of_runs.add(self.needs(&placed.run)));
         let mut all = of_runs.clone();
-        let mut with_data: Vec<_> =
-            self.runs.iter().filter_map(|placed| placed.run.program()).cloned().collect();
         for (file, _) in self.public_sources() {
             if candidates.contains(&self.project().name_of(file)) {
                 all.add(self.sources.of_file(file));
-                with_data.extend(Program::at(file).filter(Program::stands_for_folder));
             }
-        }
-        // No reading of Python finds all files that it opens, so the folder of such a program is its data.
-        for program in with_data.iter().filter(|program| matches!(program, Program::Python(_))) {
-            all.data.extend(self.folders.all_of_its_own(program.folder()));
         }
         let is_open = |file: &&PathBuf| !self.folders.is_among_private_pages(file);
         let name = |file: &PathBuf| self.project().name_of(file);

@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 use front::course::{Exercise, Stated};
+use notes::dialects::property;
 use notes::document::Document;
 use notes::problem::Problem;
 
@@ -17,11 +18,13 @@ use crate::read::{Reader, Reading, generated};
 
 /// The facts of a page as it is published: with or without its solutions.
 pub(crate) struct Facts {
-    /// Its broken includes, the questions that cannot be read, and solutions that cannot be hidden.
+    /// Its broken includes, the questions that cannot be read, and callouts that may be hidden by mistake.
     pub(crate) warnings: Vec<Problem>,
     /// The mistakes that leave in doubt what of it is private.
     pub(crate) doubts: Vec<Problem>,
     pub(crate) stated: Stated,
+    /// The title in its front matter.
+    pub(crate) title: Option<String>,
     pub(crate) opening: Opening,
     pub(crate) terms: Vec<Term>,
     pub(crate) questions: OnPage,
@@ -38,6 +41,7 @@ kept!(Facts {
     warnings,
     doubts,
     stated,
+    title,
     opening,
     terms,
     questions,
@@ -59,9 +63,7 @@ impl Facts {
         if let Some(solutions) = hidden {
             withheld = Withheld::of(&reader.vault, solutions)?;
             // A question is not wrong because its answer is hidden.
-            warnings =
-                [OnPage::read(&solutions.written).1, solutions.unfolded(), solutions.guessed()]
-                    .concat();
+            warnings = [OnPage::read(&solutions.written).1, solutions.guessed()].concat();
         }
         warnings.extend(whole.includes().into_iter().flat_map(|it| it.problems.clone()));
         warnings.extend(doubts::surprises(whole));
@@ -70,6 +72,7 @@ impl Facts {
             warnings,
             doubts: doubts::of_page(reader.vault.cache.project(), whole),
             stated: Stated::on(path, prose.text()),
+            title: property(whole.text(), "title").into_iter().next(),
             opening: Opening::of(prose),
             terms: glossary::terms_in(prose),
             questions,

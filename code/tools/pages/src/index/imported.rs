@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use front::files::update;
 use front::project::Project;
 
 use crate::paths::IMPORTS;
@@ -34,9 +35,7 @@ impl Imported {
     /// Stores the record.
     pub fn write(&self, project: &Project) -> Result<()> {
         let (file, text) = (project.root().join(FILE), serde_json::to_string_pretty(&self.0)?);
-        fs::create_dir_all(file.with_file_name(""))
-            .and_then(|()| fs::write(&file, text + "\n"))
-            .context(FILE)
+        update(&file, text + "\n").context(FILE)
     }
 
     /// Returns whether a path below `src/` is an imported folder, or in one.

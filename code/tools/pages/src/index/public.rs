@@ -1,26 +1,36 @@
-//! The one step that decides what is public.
+//! Decides what is public.
 //!
-//! [`Publication::project`] is the notebook without its private pages, and the site, the search, the cards and the PDFs are all
-//! made from that. mdBook copies every other file below `src/` by itself, so [`Files`] says which of the copies must go.
+//! A site has the listed public pages, the files that these use, our own scripts, and the files that
+//! book.toml names. Nothing else below `src/` gets there.
+//!
+//! | question | answer in |
+//! | --- | --- |
+//! | which pages are public? | [`Publication`] |
+//! | which files does a page use? | `uses` |
+//! | which files does the site get? | `site` |
+//! | which files go with private pages, so that git must not get them? | [`Files`] |
+//! | how is git told? | [`held_back`] for imported notes, and [`marked`] for all others |
 
 pub mod doubts;
 pub mod exposed;
 mod files;
-mod folders;
 mod git;
 pub mod held_back;
 mod ignored;
+mod inventory;
+pub mod marked;
 mod names;
-mod selected;
+mod rules;
+pub(crate) mod site;
 #[cfg(test)]
 mod tests;
 pub mod uncommitted;
-pub(super) mod uses;
+pub(crate) mod uses;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use anyhow::{Error, Result, bail};
+use anyhow::{Error, Result};
 use front::course::{is_of_the_course, listed_pages};
 use front::project::Project;
 use notes::dialects::FrontMatter;
@@ -31,11 +41,12 @@ use super::outline::Outline;
 pub use crate::paths::text_in;
 pub use files::Files;
 pub use git::Commit;
+pub use inventory::Inventory;
 pub use names::Names;
-use selected::unselected;
+pub use rules::has_rules_among_pages;
 pub use uses::{attachments, read_for};
 
-/// Why a page or another file is not published.
+/// Why a page is private, or why an import leaves a file behind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
     /// Its front matter says so, or may say so.
@@ -46,22 +57,8 @@ pub enum Reason {
     HeldBack,
     /// Its name or that of a folder around it begins with a dot.
     Dot,
-    /// It is a backup, a conflict copy or an old version.
+    /// It is a conflict copy or an old version.
     Backup,
-    /// Only private pages or comments use it.
-    PrivateUse,
-    /// Only pages that SUMMARY.md does not list use it.
-    UnlistedUse,
-    /// Its folder has private pages, and no public one.
-    PrivateFolder,
-    /// A tool has filled its folder.
-    Tool,
-    /// It is Markdown with comments, but mdBook does not take it for a page.
-    Comments,
-    /// An import has copied it, and no public page needs it.
-    Unneeded,
-    /// It would give a hidden solution away.
-    Solution,
 }
 
 impl Reason {
@@ -73,13 +70,6 @@ impl Reason {
             Self::HeldBack => "until an import releases what it has held back",
             Self::Dot => "because of a dot in the name",
             Self::Backup => "as backups or other versions",
-            Self::PrivateUse => "with private pages or comments",
-            Self::UnlistedUse => "with pages that SUMMARY.md does not list",
-            Self::PrivateFolder => "with folders that have only private pages",
-            Self::Tool => "as the folders of tools",
-            Self::Comments => "because comments can be removed only from pages",
-            Self::Unneeded => "as imported attachments that no page shows or links to",
-            Self::Solution => "with the solutions",
         }
     }
 }
@@ -142,12 +132,8 @@ impl Publication {
     }
 
     pub(crate) fn refuse_doubts(&self, outline: &Outline<'_>) -> Result<()> {
-        let all = self.doubts.iter().chain(outline.pages.values().flat_map(|facts| &facts.doubts));
-        let all: Vec<_> = all.map(Problem::to_string).collect();
-        if !all.is_empty() {
-            bail!("{}", all.join("\nerror: "));
-        }
-        Ok(())
+        let of_pages = outline.pages.values().flat_map(|facts| &facts.doubts);
+        Problem::refuse(self.doubts.iter().chain(of_pages))
     }
 }
 

@@ -24,14 +24,14 @@ use crate::read::{Vault, dialects};
 const EMBEDDED: &str = "this solution embeds a page, which would be published by itself: move its text into the solution, or write a link without `!` if it is public";
 const IS_A_PAGE: &str = "a solution includes this line, but the file would be published as a page: remove it from src/SUMMARY.md, or link to it in the solution if it is public";
 const IS_LINKED: &str = "a solution includes this line, but a link outside the solutions would publish the whole file: move the solution's lines to a file of their own";
-const IS_UNSEEN: &str = "a solution includes this line, but it would be published in a comment or in the hidden lines of a {{#rustdoc_include}}: use {{#include}} for the public lines, or move the solution's lines to a file of their own";
+const IS_UNSEEN: &str = "a solution includes this line, but it would be published in the hidden lines of a {{#rustdoc_include}}: use {{#include}} for the public lines, or move the solution's lines to a file of their own";
 
 /// The things that some text uses. Files are named from the root of the notebook.
 #[derive(Debug, Default)]
 struct Uses {
     /// The included lines, by file and number.
     lines: BTreeSet<(String, usize)>,
-    /// Those of them that a reader sees, because they are neither hidden in a listing nor in a comment.
+    /// Those of them that a reader sees, because they are not hidden in a listing.
     seen: BTreeSet<(String, usize)>,
     /// The files that are linked or shown as pictures.
     linked: BTreeSet<String>,
@@ -99,11 +99,11 @@ impl Withheld {
             // A line may begin before a fold and end in it, or the other way round.
             let is_secret = parts.any_secret(bytes);
             let is_removed = (visible.trim().is_empty() && !line.text.trim().is_empty())
-                || tests.iter().any(|it| it.contains(&at));
-            let in_comment = comments.iter().any(|it| it.contains(&at));
+                || tests.iter().chain(&comments).any(|it| it.contains(&at))
+                || visible.trim_start().starts_with("<!--");
             let joined = joined.iter().filter(|it| it.0 == index).map(|it| &it.1);
             for origin in joined.chain([line]).filter(|_| is_secret || !is_removed) {
-                self.add_line(page, origin, is_secret, in_comment);
+                self.add_line(page, origin, is_secret);
             }
             if is_secret && (line.file == page.name() || line.file.ends_with(".md")) {
                 // Syntax that is shown as text may name a picture, and a directive may read a file.
@@ -113,8 +113,7 @@ impl Withheld {
         }
     }
 
-    /// Withholds the files of programs in solutions, and those that starters replace. mdBook would copy them if they
-    /// are among the pages.
+    /// Withholds the files of programs in solutions, and those that starters replace.
     fn add_programs(
         &mut self,
         vault: &Vault<'_>,
@@ -142,7 +141,7 @@ impl Withheld {
         }
     }
 
-    fn add_line(&mut self, page: &Document, line: &Line, is_secret: bool, in_comment: bool) {
+    fn add_line(&mut self, page: &Document, line: &Line, is_secret: bool) {
         let place = (line.file.clone(), line.number);
         let is_own_secret = is_secret && !is_of_the_course(page.name());
         if line.file == page.name() {
@@ -150,7 +149,7 @@ impl Withheld {
             return;
         }
         let uses = self.uses(is_secret);
-        if !line.is_hidden && !in_comment && !line.text.trim().is_empty() {
+        if !line.is_hidden && !line.text.trim().is_empty() {
             uses.seen.insert(place.clone());
         }
         uses.lines.insert(place);
@@ -247,14 +246,15 @@ impl Withheld {
         self.secret.linked.insert(file);
     }
 
-    /// Returns the files that mdBook would copy although they give a solution away, as paths below `src/`.
+    /// Returns the files that would give a solution away, as paths below `src/`.
     pub fn files(&self, project: &Project) -> BTreeSet<&str> {
         let included = self.secret.lines.difference(&self.public.lines).map(|line| &line.0);
         let files = included.chain(&self.secret.linked);
         let files = files.filter(|file| !self.public.linked.contains(*file));
         let files: BTreeSet<_> = files.filter_map(|file| file.strip_prefix("src/")).collect();
-        let is_copied = |file: &&str| !file.ends_with(".md") && project.src().join(file).is_file();
-        files.into_iter().filter(is_copied).collect()
+        let is_attachment =
+            |file: &&str| !file.ends_with(".md") && project.src().join(file).is_file();
+        files.into_iter().filter(is_attachment).collect()
     }
 
     /// Returns the elements with an id that are in solutions: `src/a.md#term-b`.

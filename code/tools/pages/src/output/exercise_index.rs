@@ -1,7 +1,6 @@
 //! The table of an owner's exercises for GitHub. It is in a file that the course does not have, so no update conflicts with it.
 
 use std::fmt::Write as _;
-use std::fs;
 
 use anyhow::{Context as _, Result, bail};
 use front::examples;
@@ -50,9 +49,7 @@ pub fn write(project: &Project) -> Result<bool> {
     let Some(text) = wanted(project)?.filter(|text| Some(text) != old.as_ref()) else {
         return Ok(false);
     };
-    fs::create_dir_all(path.with_file_name(""))
-        .and_then(|()| fs::write(&path, text))
-        .context(FILE)?;
+    front::files::replace(&path, text).context(FILE)?;
     Ok(true)
 }
 

@@ -1,7 +1,7 @@
 //! Solutions as people write them. `SECRET` marks text that must go, and `public` text that must stay.
 
 use front::project::Project;
-use notes::dialects::visible;
+use notes::dialects::{visible, without_html_comments};
 use notes::document::{Document, parser};
 use notes::fixture::Fixture;
 use notes::problem::Problem;
@@ -10,7 +10,6 @@ use serde_json::json;
 
 use super::{notice, refusals};
 use crate::index::outline::Outline;
-use crate::index::public::Publication;
 use crate::index::withheld::Withheld;
 use crate::read::solutions::cut::GAP;
 use crate::read::solutions::{Solutions, UNCLOSED, UNMARKED, UNOPENED, refuse_any};
@@ -80,7 +79,8 @@ fn a_fold_that_is_shown_as_code_or_has_another_class_stays() {
 #[test]
 fn a_solution_that_is_commented_out_goes() {
     let page = format!("public <!-- {OPEN}SECRET</details> -->\n\n<!--\n{OPEN}\n\nSECRET\n-->\n");
-    assert!(!published(&(page + "\n<!-- public -->\n")).contains("<!--\n"));
+    let kept = without_html_comments(&Document::of(&without_solutions(&page).unwrap()));
+    assert!(kept.text().starts_with("public") && !kept.text().contains("SECRET"));
 }
 
 #[test]
@@ -176,21 +176,20 @@ fn a_solution_in_any_other_form_is_refused_with_its_line() {
 }
 
 #[test]
-fn a_solution_in_no_fold_gets_a_warning() {
+fn a_solution_in_no_fold_stops_the_build() {
     let page = "## Solution\n\n> **Answer.** a\n\n<font color=red>Solution: a</font>\n\nThe answer is: a\n\n## Answer times\n\n\
                 > [!solution]-\n> **Answer:** a\n\n> [!hint] Solution\n\n```text\nSolution: a\n```\n\n\
                 ```rust title=\"Solution\"\n```\n\nSolution. a\n\n<div>\nAnswer\n</div>\n\n- Answer: a\n";
     let fixture = Fixture::new(&[("src/a.md", page)]);
-    let lines = |solutions| {
-        let outline = Outline::read(fixture.project(), solutions).unwrap();
-        outline.pages["a.md"].warnings.iter().filter_map(|it| it.line).collect::<Vec<_>>()
-    };
-    assert_eq!((lines(false), lines(true)), (vec![1, 3, 5, 16, 20, 23, 25, 29], vec![]));
+    let error = Outline::read(fixture.project(), false).err().unwrap().to_string();
+    let lines = error.split("src/a.md:").skip(1).map(|rest| rest.split(':').next().unwrap());
+    assert_eq!(lines.collect::<Vec<_>>(), ["1", "3", "5", "16", "20", "23", "25", "29"]);
+    assert_eq!(Outline::read(fixture.project(), true).unwrap().pages["a.md"].warnings, []);
 }
 
 #[test]
 fn an_answer_that_is_marked_as_a_hint_gets_no_warning() {
-    let page = "<details class=\"hint answer\">\n<summary>Answer</summary>\n\na\n\n</details>\n";
+    let page = "<details class=\"hint answer\">\n<summary>Answer</summary>\n\n**Answer:** a\n\n</details>\n";
     let fixture = Fixture::new(&[("src/a.md", page)]);
     let outline = Outline::read(fixture.project(), false).unwrap();
     assert_eq!(outline.pages["a.md"].warnings, []);
@@ -248,32 +247,22 @@ fn files_and_terms_that_only_solutions_use_are_withheld() {
 }
 
 #[test]
-fn a_build_stops_where_mdbook_itself_would_publish_a_solution() {
-    let fixture = Fixture::new(&WITH_FILES);
-    let withheld = Withheld::read(fixture.project()).unwrap();
-    let check = |renderers: &[&str], removes: bool| {
-        let keys = json!({ "renderers": renderers, refusals::REMOVES_FILES: removes });
+fn a_build_stops_where_mdbook_itself_would_lead_to_a_solution() {
+    let config =
+        json!({ "output": { "html": { "edit-url-template": "https://example.org/{path}" } } });
+    let error = refusals::check_hiding(&config, &Withheld::default()).unwrap_err();
+    assert!(error.to_string().ends_with("remove `edit-url-template`"), "{error}");
+}
+
+#[test]
+fn an_output_that_the_preprocessor_does_not_serve_is_refused() {
+    let check = |renderers: &[&str]| {
         let outputs = json!({ "html": {}, "markdown": {} });
-        let config = json!({ "output": outputs, "preprocessor": { "notebook": keys } });
-        refusals::check(&config, &withheld)?;
-        let publication = Publication::of(fixture.project())?;
-        let outline = Outline::read(fixture.project(), false)?;
-        if removes {
-            Ok(())
-        } else {
-            refusals::check_stock_build(&config, &publication, &outline, &withheld)
-        }
+        let preprocessors = json!({ "notebook": { "renderers": renderers } });
+        refusals::check_outputs(&json!({ "output": outputs, "preprocessor": preprocessors }))
     };
-    assert!(
-        check(&["html"], true).unwrap_err().to_string().starts_with("book.toml: [output.markdown]")
-    );
-    assert!(
-        check(&["html", "markdown"], false)
-            .unwrap_err()
-            .to_string()
-            .starts_with("src/own/both.txt, src/own/fold.html, ")
-    );
-    check(&["html", "markdown"], true).unwrap();
+    assert!(check(&["html"]).unwrap_err().to_string().starts_with("book.toml: [output.markdown]"));
+    check(&["html", "markdown"]).unwrap();
 }
 
 #[test]
@@ -305,8 +294,7 @@ fn outcome(public: &str, solution: &str) -> String {
         ("src/f.txt", "{{#include b.md:1}}"),
     ]);
     let withheld = Withheld::read(fixture.project()).unwrap();
-    let config = json!({ "preprocessor": { "notebook": { refusals::REMOVES_FILES: true } } });
-    match refusals::check(&config, &withheld) {
+    match refusals::check_hiding(&json!({}), &withheld) {
         Ok(()) => Vec::from_iter(withheld.files(fixture.project())).join(" "),
         Err(error) => format!("stops at {}", error.to_string().split(": ").next().unwrap()),
     }
@@ -322,7 +310,7 @@ fn a_line_that_only_a_solution_includes_is_withheld_or_stops_the_build() {
             ("%%\n{{#include c.rs}}\n%%", "c.rs"),
             ("{{#rustdoc_include c.rs:1}}", "stops at src/c.rs:2"),
             ("{{#include c.rs:1}} [all](c.rs)", "stops at src/c.rs:2"),
-            ("{{#include c.rs:1}}\n\n<!-- {{#include c.rs}} -->", "stops at src/c.rs:2"),
+            ("{{#include c.rs:1}}\n\n<!-- {{#include c.rs}} -->", "c.rs"),
         ] {
             assert_eq!(outcome(public, solution), wanted, "{public} and {solution}");
         }

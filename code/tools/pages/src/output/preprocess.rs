@@ -1,19 +1,22 @@
 //! The mdBook preprocessor: JSON in, JSON out.
 //!
-//! For the renderer `html` it takes each page through its steps (`steps.rs`), and writes the files that the pages load.
-//! For the renderer `test` it replaces each chapter by a test that runs its snippets (`chapters.rs`).
+//! mdBook sends an empty book, because it reads a stage instead of `src/` (`stage.rs`).
+//!
+//! For the renderer `html` this program takes each public page through its steps (`steps.rs`), and puts
+//! the files that the pages use on the stage. For the renderer `test` it gives each chapter a test that
+//! runs its snippets (`chapters.rs`).
 
+mod book;
+mod others;
 mod partial;
-mod private;
 
 use std::collections::BTreeSet;
 use std::io::{self, Read as _, Write as _};
-use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Error, Result, bail};
+use front::course::listed_pages;
 use front::owner;
 use front::project::Project;
-use notes::dialects::property;
 use notes::include;
 use notes::page::Page;
 use serde_json::{Value, json};
@@ -22,14 +25,19 @@ use snippets::passes::Passes;
 
 use super::chapters::StandIns;
 use super::settings::Settings;
+use super::stage::{HIDING_MARK, Stage};
 use super::{
-    cards, chapters, dead_links, exercise, notice, previews, prose, pyodide, refusals, stage,
+    cards, chapters, dead_links, exercise, left_out, notice, previews, prose, pyodide, refusals,
     theme, turns,
 };
 use crate::index::outline::{self, Outline};
-use crate::index::public::Publication;
+use crate::index::public::held_back::HeldBack;
+use crate::index::public::site::{self, ALSO_PUBLISH, Copies};
+use crate::index::public::{Publication, exposed, marked, uses};
+use crate::index::withheld::Withheld;
 use crate::paths::published;
-use crate::steps::{Files, Steps, Top, add_modules, runs};
+use crate::steps::{Files, Needed, Steps, Top, add_modules, runs};
+use book::{each_chapter, page_of};
 pub use partial::ONLY;
 use partial::is_wanted;
 
@@ -40,78 +48,46 @@ pub const MAY_BE_ABANDONED: &str = "DISTSYS_BUILD_MAY_BE_ABANDONED";
 /// gets none, because it writes into the folder that is uploaded after `mdbook build`.
 pub const PREVIEW: &str = "preview";
 
+/// The key by which `cargo book` says that it adds Pyodide to the site itself.
+pub const ADDS_PYODIDE: &str = "adds-pyodide";
+
 /// Answers mdBook.
 pub fn run(project: &Project) -> Result<()> {
     if let Some(result) = chapters::run_job(project) {
         return result;
     }
-    let input = read_input().context("standard input")?;
-    let (context, mut book) = match serde_json::from_slice::<(Value, Value)>(&input) {
+    let mut input = Vec::new();
+    io::stdin().read_to_end(&mut input).context("standard input")?;
+    let (context, empty_book) = match serde_json::from_slice::<(Value, Value)>(&input) {
         Err(error) if error.is_eof() && std::env::var_os(MAY_BE_ABANDONED).is_some() => {
             return Ok(());
         }
         read => read.context("`preprocess` is for mdBook, which sends a book as JSON")?,
     };
-    if !book["items"].is_array() {
+    if !empty_book["items"].is_array() {
         let version = context["mdbook_version"].as_str().unwrap_or("of this version");
         bail!(
             "mdBook {version} cannot build this notebook: install mdBook 0.5, or use `cargo book build`"
         );
     }
-    let contents = match context["renderer"].as_str() {
-        Some("test") => test(project, &context["config"], &mut book)?,
-        _ => prepare(project, &context["config"], &mut book)?,
+    // The owner waits for a partial build, and a whole one follows it.
+    if context["config"]["preprocessor"]["notebook"][ONLY].is_null() {
+        marked::keep_from_git(project)?;
+    }
+    let answer = match context["renderer"].as_str() {
+        Some("test") => test(project, &context["config"])?,
+        _ => prepare(project, &context)?,
     };
-    match io::stdout().write_all(with_contents(book, &contents)?.as_bytes()) {
+    match io::stdout().write_all(answer.as_bytes()) {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
         written => written.context("output"),
     }
 }
 
-/// Reads all of standard input, in large pieces. mdBook writes the book a few bytes at a time, and waking up for each
-/// write would take longer than the rest of our work after a save.
-fn read_input() -> io::Result<Vec<u8>> {
-    let (mut input, mut piece) = (Vec::new(), vec![0; 1 << 16]);
-    loop {
-        match io::stdin().read(&mut piece)? {
-            0 => return Ok(input),
-            length => input.extend_from_slice(&piece[..length]),
-        }
-        std::thread::sleep(Duration::from_micros(500));
-    }
-}
-
-/// Returns the book as JSON, with these `contents` for its pages in order. Each of them is JSON already.
-fn with_contents(mut book: Value, contents: &[String]) -> Result<String> {
-    // No title or path is this character.
-    let gap = json!("\0");
-    each_chapter(&mut book["items"], &mut |chapter| {
-        chapter["content"] = gap.clone();
-        Ok(())
-    })?;
-    let (book, gap) = (book.to_string(), gap.to_string());
-    let contents = contents.iter().map(String::as_str).chain([""]);
-    Ok(book.split(&gap).zip(contents).flat_map(|(before, content)| [before, content]).collect())
-}
-
-/// Calls `change` with each chapter of the book that has a page.
-fn each_chapter(
-    items: &mut Value,
-    change: &mut impl FnMut(&mut Value) -> Result<()>,
-) -> Result<()> {
-    for item in items.as_array_mut().into_iter().flatten() {
-        let Some(chapter) = item.get_mut("Chapter") else { continue };
-        if chapter["source_path"].is_string() {
-            change(chapter)?;
-        }
-        each_chapter(&mut chapter["sub_items"], change)?;
-    }
-    Ok(())
-}
-
-/// Returns the tests that stand in for the pages, as JSON.
-fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
-    put_own_pages_first(book)?;
+/// Returns the book of the tests that stand in for the pages, as JSON.
+fn test(project: &Project, config: &Value) -> Result<String> {
+    let mut book = book::load(project)?;
+    put_own_pages_first(&mut book)?;
     let mut pages = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
         let path = project.src().join(chapter["source_path"].as_str().unwrap_or_default());
@@ -139,15 +115,14 @@ fn test(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<Strin
         items.push(json!({ "Chapter": chapter }));
         texts.push(last.text);
     }
-    Ok(texts.iter().map(|text| json!(text).to_string()).collect())
+    let contents: Vec<_> = texts.iter().map(|text| json!(text).to_string()).collect();
+    book::with_contents(book, &contents)
 }
 
 /// Makes a flat list of the chapters, in which the owner's come before the course's, because mdBook tests them in this order.
 fn put_own_pages_first(book: &mut Value) -> Result<()> {
     let mut items = Vec::new();
     each_chapter(&mut book["items"], &mut |chapter| {
-        // The tests replace the texts, so copying these would only cost time.
-        chapter["content"] = json!("");
         let mut alone = chapter.clone();
         alone["sub_items"] = json!([]);
         items.push(json!({ "Chapter": alone }));
@@ -158,84 +133,139 @@ fn put_own_pages_first(book: &mut Value) -> Result<()> {
     Ok(())
 }
 
-/// Prepares the pages for their readers, and returns their texts as JSON. `config` is book.toml.
-fn prepare(project: &Project, config: &Value, book: &mut Value) -> Result<Vec<String>> {
+/// Prepares the pages for their readers, fills the stage, and returns the book as JSON.
+fn prepare(project: &Project, context: &Value) -> Result<String> {
+    let config = &context["config"];
     let keys = &config["preprocessor"]["notebook"];
+    let mut stage = Stage::of(project, config)?;
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let is_preview = keys[PREVIEW] == true;
-    let project =
-        &if is_preview { private::add_held_back(project, book)? } else { project.clone() };
+    let project = &if is_preview { with_held_back(project)? } else { project.clone() };
     let publication = Publication::of(project)?;
     let project = if is_preview { project } else { &publication.project };
-    private::leave_out(book, project.left_out());
+
+    let mut book = book::load(project)?;
+    let has_texts = others::run_earlier(project, context, &mut book)?;
     let outline = outline_for(project, config, &settings)?;
     let (zoo, withheld) = outline.zoo_and_withheld()?;
     refusals::check_all(config, &publication, &outline, &withheld)?;
     include::warn(&outline::duplicates(&outline.course));
+
     let (seed, playground) = (settings.seed.unwrap_or(1), settings.playground.as_deref());
     let steps = Steps::new(&outline, &zoo, &withheld, seed, playground);
-    let (mut contents, mut rendered, mut files) = (Vec::new(), Vec::new(), Files::new());
-    let mut warnings = Vec::new();
+    let (mut contents, mut rendered, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    let mut needed = Needed::default();
     each_chapter(&mut book["items"], &mut |chapter| {
         let page = &page_of(chapter);
-        if !outline.pages.contains_key(page) && !is_preview {
-            refusals::check_unlisted(
-                project,
-                page,
-                chapter["content"].as_str().unwrap_or_default(),
-            )?;
-        }
         rendered.extend(publish(chapter).zip(outline.pages.get(page).map(|facts| &facts.opening)));
         let top = top_of(chapter, &publication, &outline);
         if top.privacy.is_some() {
             chapter["name"] =
                 json!(format!("{} (private)", chapter["name"].as_str().unwrap_or_default()));
         }
-        let content = chapter["content"].as_str().filter(|_| is_wanted(page, keys));
-        let content =
-            content.map(|content| steps.page(page, content, &top, &mut files)).transpose()?;
-        let (content, its_warnings) =
-            content.unwrap_or_else(|| (json!("").to_string(), Vec::new()));
+        let text = chapter["content"].as_str().filter(|_| has_texts);
+        if !outline.pages.contains_key(page) && !is_preview {
+            refusals::check_added(project, page, text.unwrap_or_default())?;
+        }
+        let (content, its_warnings) = if is_wanted(page, keys) {
+            steps.page(page, text, &top, &mut needed)?
+        } else {
+            (json!("").to_string(), Vec::new())
+        };
         contents.push(content);
         warnings.extend(its_warnings);
         Ok(())
     })?;
-    dead_links::warn(&warnings, &project.target())?;
-    warn_about_lost_pages(&outline, book)?;
-    let all = keys[ONLY].is_null();
-    if all {
-        files.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
-        let search = &config["output"]["html"]["search"];
-        let script = prose::script(&outline, &listed(book)?, &contents, search)?;
-        files.insert(prose::FILE.into(), script.into_bytes());
-    } else {
-        partial::leave_out_the_rest(book, config)?;
+    if let Some(page) = stage.add_not_found(project, config)? {
+        needed.used.add(uses::of_finished(&outline.reader, &page, &page)?.0);
     }
+    dead_links::warn(&warnings, &project.target())?;
+
+    let Needed { mut made, used } = needed;
+    let copies = if keys[ONLY].is_null() {
+        made.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
+        let search = &config["output"]["html"]["search"];
+        let script = prose::script(&outline, &listed(&mut book)?, &contents, search)?;
+        made.insert(prose::FILE.into(), script.into_bytes());
+        let copies = site::copies(project, &used, &also_published(keys)?, &withheld)?;
+        report(&publication, &outline, config, &copies, &withheld)?;
+        copies
+    } else {
+        partial::leave_out_the_rest(&mut book, config)?;
+        site::of_pages(project, &used, &withheld)?
+    };
     let head = previews::beyond_the_course(&rendered)
         + &previews::template(&rendered, settings.address.as_deref());
-    write_beside(&outline, config, &settings, head, files)?;
-    if all && settings.hides_solutions {
-        eprint!("{}", notice::text(project, &withheld)?);
-    }
-    Ok(contents)
+    add_common_files(&outline, config, &settings, head, &mut made)?;
+    stage.add(&copies, made);
+    stage.write()?;
+    book::lead_edit_links_to_src(&mut book, config)?;
+    book::with_contents(book, &contents)
 }
 
-/// Writes the `files` that the pages load, with the modules and the theme, whose pages get this `head`.
-fn write_beside(
+/// Returns the notebook with the pages that imports have held back. SUMMARY.md is committed, so it
+/// cannot name them.
+fn with_held_back(project: &Project) -> Result<Project> {
+    let listed = BTreeSet::from_iter(listed_pages(project).map_err(Error::msg)?);
+    let mut pages: Vec<_> = HeldBack::read(project.root())?.pages.into_iter().collect();
+    // The owner may have deleted one since.
+    pages.retain(|page| {
+        !listed.contains(page) && Page::read(project, &project.src().join(page)).is_ok()
+    });
+    Ok(project.with_pages(pages))
+}
+
+/// Returns the paths that book.toml names for the site.
+fn also_published(keys: &Value) -> Result<Vec<String>> {
+    let paths: Option<_> = serde_json::from_value(keys[ALSO_PUBLISH].clone())
+        .with_context(|| format!("book.toml: write `{ALSO_PUBLISH} = [\"CNAME\", \"fonts\"]`"))?;
+    Ok(paths.unwrap_or_default())
+}
+
+/// Tells the owner what the site leaves out, and where a commit would differ from it.
+fn report(
+    publication: &Publication,
+    outline: &Outline<'_>,
+    config: &Value,
+    copies: &Copies,
+    withheld: &Withheld,
+) -> Result<()> {
+    let project = &publication.project;
+    if !outline.reader.shows_solutions {
+        eprint!("{}", notice::text(project, withheld)?);
+    }
+    if config["preprocessor"]["notebook"][PREVIEW] == true {
+        return Ok(());
+    }
+    let has_page = |page: &str| outline.pages.contains_key(page);
+    let mut lines = Vec::from_iter(left_out::note(publication, &has_page, copies)?);
+    // These questions to git would slow down each save.
+    if !is_served(config) {
+        lines.extend(exposed::warnings(project)?);
+        lines.extend(exposed::of_ignored(project, copies.keys())?);
+    }
+    lines.iter().for_each(|line| eprintln!("{line}"));
+    Ok(())
+}
+
+/// Adds the files that belong to no one page, and writes the theme, whose pages get this `head`.
+fn add_common_files(
     outline: &Outline<'_>,
     config: &Value,
     settings: &Settings,
     head: String,
-    mut files: Files,
+    files: &mut Files,
 ) -> Result<()> {
     let (project, keys) = (outline.cache().project(), &config["preprocessor"]["notebook"]);
-    add_modules(project, &mut files)?;
-    let is_stock = keys[refusals::REMOVES_FILES] != true;
-    let source = is_stock.then(|| pyodide::Source::of(&pyodide::setting()));
-    pyodide::add(outline.cache(), source.as_ref(), &mut files)?;
+    add_modules(project, files)?;
+    if settings.hides_solutions {
+        files.insert(HIDING_MARK.into(), b"This site has no solutions.\n".into());
+    }
+    let source = (keys[ADDS_PYODIDE] != true).then(|| pyodide::Source::of(&pyodide::setting()));
+    pyodide::add(outline.cache(), source.as_ref(), files)?;
     turns::wait_for_turn(project, settings, source.as_ref(), is_served(config))?;
-    include::warn(&theme::write(project, &config["output"]["html"], head, &mut files)?);
-    stage::write(project, &files, keys[ONLY].is_null())
+    include::warn(&theme::write(project, &config["output"]["html"], head, files)?);
+    Ok(())
 }
 
 fn outline_for<'a>(
@@ -250,14 +280,13 @@ fn outline_for<'a>(
 }
 
 /// Returns whether stock `mdbook serve` asks for the pages.
-pub(super) fn is_served(config: &Value) -> bool {
+fn is_served(config: &Value) -> bool {
     !config["output"]["html"]["live-reload-endpoint"].is_null()
 }
 
 fn top_of<'a>(chapter: &Value, publication: &Publication, outline: &'a Outline<'_>) -> Top<'a> {
     let page = page_of(chapter);
-    let title =
-        property(chapter["content"].as_str().unwrap_or_default(), "title").into_iter().next();
+    let title = outline.pages.get(&page).and_then(|facts| facts.title.clone());
     Top {
         title: title.unwrap_or_else(|| chapter["name"].as_str().unwrap_or_default().into()),
         privacy: publication.private.get(&page).copied(),
@@ -275,28 +304,6 @@ fn listed(book: &mut Value) -> Result<Vec<prose::Listed>> {
         Ok(())
     })?;
     Ok(pages)
-}
-
-/// Warns if mdBook has not read all of SUMMARY.md, which it does not report.
-fn warn_about_lost_pages(outline: &Outline<'_>, book: &mut Value) -> Result<()> {
-    let mut built = BTreeSet::new();
-    each_chapter(&mut book["items"], &mut |chapter| {
-        built.insert(page_of(chapter));
-        Ok(())
-    })?;
-    for page in outline.course.pages.iter().filter(|page| !built.contains(*page)) {
-        eprintln!(
-            "warning: src/SUMMARY.md: mdBook leaves out {page}, because a comment or a text interrupts its list: \
-             move that line to the end of the file"
-        );
-    }
-    Ok(())
-}
-
-/// Returns the path of a chapter's file below `src/`.
-fn page_of(chapter: &Value) -> String {
-    let path = chapter["source_path"].as_str().unwrap_or_default().replace('\\', "/");
-    crate::paths::beside("", &path)
 }
 
 /// Gives a chapter a path that mdBook can link to, and returns it.
@@ -324,36 +331,5 @@ mod tests {
         let keys = json!({ "seed": 7, "site-url": "/notes/" });
         let settings = Settings::with_keys(|name| text_of(&keys[name])).unwrap();
         assert_eq!((settings.seed, settings.site_url.as_deref()), (Some(7), Some("/notes/")));
-    }
-
-    #[test]
-    fn each_page_gets_its_own_text() {
-        let chapter = |path: Option<&str>, content: &str, inner: Value| json!({ "Chapter": { "content": content, "source_path": path, "sub_items": inner } });
-        let book = |[a, b, c]: [&str; 3]| {
-            let inner = json!([chapter(None, "", json!([chapter(Some("b.md"), b, json!([]))]))]);
-            json!({ "items": [chapter(Some("a.md"), a, inner), chapter(Some("c.md"), c, json!([]))] })
-        };
-        let texts = ["\"a\"", "\0", "c\n"];
-        let written = with_contents(book(["old"; 3]), &texts.map(|it| json!(it).to_string()));
-        assert_eq!(written.unwrap(), book(texts).to_string());
-    }
-
-    #[test]
-    fn chapters_are_found_at_every_depth_and_drafts_are_left_alone() {
-        let mut items = json!([
-            { "Chapter": { "source_path": "a.md", "sub_items": [
-                { "Chapter": { "source_path": null, "sub_items": [
-                    { "Chapter": { "source_path": "b.md", "sub_items": [] } },
-                ] } },
-            ] } },
-            "Separator",
-        ]);
-        let mut found = Vec::new();
-        each_chapter(&mut items, &mut |chapter| {
-            found.push(chapter["source_path"].clone());
-            Ok(())
-        })
-        .unwrap();
-        assert_eq!(found, ["a.md", "b.md"]);
     }
 }

@@ -120,7 +120,7 @@ mod tests {
     use super::*;
     use crate::index::withheld::Withheld;
     use crate::index::zoo::Zoo;
-    use crate::steps::{Files, Steps};
+    use crate::steps::{Needed, Steps};
     use front::project::Project;
     use notes::fixture::Fixture;
 
@@ -131,9 +131,8 @@ mod tests {
         let withheld = Withheld::of_all(outline.pages.values().map(|it| &it.withheld));
         let steps = Steps::new(&outline, &zoo, &withheld, 1, None);
         let finish = |path: &String| {
-            let page = outline.reader.page(path).unwrap();
             let (content, _) = steps
-                .page(path, page.whole.text(), &crate::steps::Top::default(), &mut Files::new())
+                .page(path, None, &crate::steps::Top::default(), &mut Needed::default())
                 .unwrap();
             (Listed { path: path.clone(), names: Vec::new() }, content)
         };

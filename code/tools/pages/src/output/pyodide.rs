@@ -46,7 +46,7 @@ pub const PYODIDE_FILES: [(&str, usize, &str); 5] = [
 /// The environment variable that chooses a [`Source`].
 pub const VARIABLE: &str = "DISTSYS_PYODIDE";
 
-/// The file in `src/bundles` that `src/python/files.js` reads.
+/// The file in the site's folder `bundles` that `src/python/files.js` reads.
 const MANIFEST: &str = "python/pyodide.json";
 
 /// Where Pyodide comes from.

@@ -63,7 +63,8 @@ impl Settings {
     /// Returns the settings as environment variables for mdBook.
     pub fn for_mdbook(&self) -> Vec<(&'static str, String)> {
         let mut variables = Vec::new();
-        if let Some(repository) = &self.repository {
+        // The sources have the solutions.
+        if let Some(repository) = self.repository.as_ref().filter(|_| !self.hides_solutions) {
             let edit = format!("{repository}/edit/main/{{path}}");
             variables.push(("MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL", repository.clone()));
             variables.push(("MDBOOK_OUTPUT__HTML__EDIT_URL_TEMPLATE", edit));
@@ -101,6 +102,7 @@ mod tests {
         let fork = settings(&[("repository", "https://example.org/me/notes/")]).unwrap();
         let edit = "https://example.org/me/notes/edit/main/{path}";
         assert!(fork.for_mdbook().iter().any(|(_, value)| value == edit));
+        assert_eq!(Settings { hides_solutions: true, ..fork }.for_mdbook(), []);
     }
 
     #[test]

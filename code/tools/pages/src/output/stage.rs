@@ -1,144 +1,186 @@
-//! The files that pages load and the preprocessor makes: cards, bundles and pictures. A preprocessor cannot write into
-//! the site, so they are in `src/bundles`, from where mdBook copies them. Git ignores that folder.
+//! The folder that mdBook takes for its source.
+//!
+//! mdBook copies every file of that folder into the site, so it never sees `src/`. It gets an empty
+//! SUMMARY.md, the pages from this preprocessor, and a copy of each file that the site may have.
 
 use std::collections::BTreeSet;
-use std::io::Write as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use anyhow::{Context as _, Result, bail};
-use front::project::Project;
+use front::files::{is_unfinished, update};
+use front::project::{Project, clean};
+use notes::dialects::{visible, without_html_comments};
+use notes::document::Document;
+use notes::page::Page;
+use notes::problem::Problem;
+use serde_json::Value;
 use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 
-use crate::cache::replace;
-use crate::output::{cards, prose};
+use crate::index::public::site::Copies;
+use crate::index::public::{doubts, says_it_is_private};
+use crate::paths::beside;
 use crate::steps::Files;
 
-/// The names of the files that builds have written to the folder. mdBook copies no file that ends in `.md`.
-const RECORD: &str = ".written.md";
+/// The folder of all stages, from the root of the notebook. Git ignores what builds write there.
+const STAGES: &str = ".staged";
+/// The stage of stock mdBook, which book.toml names. Its SUMMARY.md is committed.
+pub const STOCK: &str = ".staged/mdbook";
+const SUMMARY: &str = "SUMMARY.md";
 
-/// Writes the files that have changed. If they are `all` that the pages need, those of earlier builds are removed,
-/// because they may belong to solutions.
-pub(crate) fn write(project: &Project, files: &Files, all: bool) -> Result<()> {
-    let folder = project.src().join(FOLDER);
-    // A file is recorded before it is written, so the record that is read next covers another build's files, too.
-    let present = names_in(project);
-    let written = Written::read(project);
-    if let Some(name) = present.iter().find(|it| files.contains_key(*it) && !written.has(it)) {
-        bail!(
-            "src/{FOLDER}/{name} was not written by a build, and is not overwritten: give it another name"
-        );
-    }
-    record(&folder, written.0.iter().chain(files.keys()))
-        .with_context(|| format!("src/{FOLDER}/{RECORD}"))?;
-    for (name, bytes) in files {
-        update(&folder.join(name), bytes).with_context(|| format!("src/{FOLDER}/{name}"))?;
-    }
-    for name in present.iter().filter(|it| all && written.has(it) && !files.contains_key(*it)) {
-        // Another build may have removed the file meanwhile.
-        if let Err(error) = fs::remove_file(folder.join(name))
-            && folder.join(name).exists()
-        {
-            return Err(error).context(format!("src/{FOLDER}/{name}"));
+/// The file in the folder `bundles` that marks a site without solutions.
+pub(super) const HIDING_MARK: &str = "solutions-hidden.txt";
+
+/// Returns whether this site was built with hidden solutions.
+pub fn hides_solutions(site: &Path) -> bool {
+    site.join(FOLDER).join(HIDING_MARK).exists()
+}
+
+/// Creates the stage with this name, and returns its path from the root of the notebook.
+pub fn create(project: &Project, name: &str) -> Result<String> {
+    let stage = format!("{STAGES}/{name}");
+    update(&project.root().join(&stage).join(SUMMARY), "").with_context(|| stage.clone())?;
+    Ok(stage)
+}
+
+/// The stage of one build.
+pub(super) struct Stage {
+    folder: PathBuf,
+    /// The files that it is to have, by their paths from there.
+    files: Vec<(String, Contents)>,
+}
+
+enum Contents {
+    CopyOf(PathBuf),
+    Bytes(Vec<u8>),
+}
+
+impl Stage {
+    /// Returns the stage that mdBook reads, given book.toml as its `config`.
+    pub(super) fn of(project: &Project, config: &Value) -> Result<Self> {
+        let source = clean(config["book"]["src"].as_str().unwrap_or("src").as_ref());
+        if source.parent() != Some(Path::new(STAGES)) {
+            bail!(
+                "book.toml: mdBook would publish every file in {}: write `src = \"{STOCK}\"` under \
+                 [book], and add \"src\" to `extra-watch-dirs`. Your pages stay in src/",
+                source.display()
+            );
         }
+        Ok(Self { folder: project.root().join(source), files: Vec::new() })
     }
-    Ok(())
-}
 
-/// Returns the paths of the files in the folder.
-fn names_in(project: &Project) -> Vec<String> {
-    let (start, found) = (format!("src/{FOLDER}/"), WalkDir::new(project.src().join(FOLDER)));
-    let files = found.into_iter().flatten().filter(|entry| !entry.file_type().is_dir());
-    files.map(|file| project.name_of(file.path()).replacen(&start, "", 1)).collect()
-}
-
-/// Adds names to the record. It only grows, so that builds can share it.
-fn record<'a>(folder: &Path, names: impl Iterator<Item = &'a String>) -> io::Result<()> {
-    let old = recorded(folder);
-    let new: BTreeSet<_> = names.filter(|name| !is_bundle(name) && !old.contains(*name)).collect();
-    if new.is_empty() {
-        return Ok(());
+    /// Adds the `copies` of files below `src/`, and the files that the steps have `made`.
+    pub(super) fn add(&mut self, copies: &Copies, made: Files) {
+        let made_here = |name: &str| {
+            let below = name.strip_prefix(FOLDER).and_then(|rest| rest.strip_prefix('/'));
+            below.is_some_and(|name| made.contains_key(name))
+        };
+        let copies = copies.iter().filter(|(name, _)| !made_here(name));
+        self.files
+            .extend(copies.map(|(name, file)| (name.clone(), Contents::CopyOf(file.clone()))));
+        let made = made.into_iter().map(|(name, bytes)| (format!("{FOLDER}/{name}"), bytes));
+        self.files.extend(made.map(|(name, bytes)| (name, Contents::Bytes(bytes))));
     }
-    fs::create_dir_all(folder)?;
-    let mut file = fs::File::options().create(true).append(true).open(folder.join(RECORD))?;
-    file.write_all(new.iter().flat_map(|name| [name, "\n"]).collect::<String>().as_bytes())
-}
 
-fn recorded(folder: &Path) -> BTreeSet<String> {
-    fs::read_to_string(folder.join(RECORD)).unwrap_or_default().lines().map(Into::into).collect()
-}
+    /// Adds the owner's page for wrong addresses, which mdBook reads by itself, and returns it.
+    pub(super) fn add_not_found(
+        &mut self,
+        project: &Project,
+        config: &Value,
+    ) -> Result<Option<Document>> {
+        let name = config["output"]["html"]["input-404"].as_str().unwrap_or("404.md");
+        let (name, file) = (beside("", name), project.src().join(name));
+        let page = file.is_file().then(|| Page::read(project, &file)).transpose()?;
+        let Some(page) = page.filter(|page| !says_it_is_private(&page.text)) else {
+            return Ok(None);
+        };
+        Problem::refuse(&doubts::of_page(project, &page.document()))?;
+        let shown = without_html_comments(&visible(&page.document()));
+        self.files.push((name, Contents::Bytes(shown.text().into())));
+        Ok(Some(shown))
+    }
 
-/// Returns whether a file is named after its hash. Each edit of a snippet makes a new one, so these are not recorded.
-fn is_bundle(name: &str) -> bool {
-    let is_hash = |name: &str| name.len() == 16 && name.bytes().all(|c| c.is_ascii_hexdigit());
-    name.strip_suffix(".js").is_some_and(is_hash)
-}
-
-/// The files in the folder that builds have written. All others are the owner's.
-pub(crate) struct Written(BTreeSet<String>);
-
-impl Written {
-    pub(crate) fn read(project: &Project) -> Self {
-        let folder = project.src().join(FOLDER);
-        let mut names = recorded(&folder);
-        // Releases up to 041ab92d kept no record, and left only their own files under these names.
-        if names.is_empty()
-            && fs::read_to_string(folder.join(cards::FILE))
-                .is_ok_and(|it| it.starts_with(cards::START))
-        {
-            let is_old = |name: &String| {
-                [cards::FILE, prose::FILE, "zoo/", "python/"]
-                    .contains(&name.split_inclusive('/').next().unwrap_or_default())
+    /// Gives the folder exactly these files. Those that have not changed are left alone.
+    pub(super) fn write(&self) -> Result<()> {
+        // If this build fails, no other must find a file that is private now.
+        self.remove_others().with_context(|| self.folder.display().to_string())?;
+        for (name, contents) in &self.files {
+            let file = self.folder.join(name);
+            let written = match contents {
+                Contents::CopyOf(original) => {
+                    fs::read(original).and_then(|bytes| update(&file, bytes))
+                }
+                Contents::Bytes(bytes) => update(&file, bytes),
             };
-            names.extend(names_in(project).into_iter().filter(is_old));
+            written.with_context(|| format!("cannot put {name} into {}", self.folder.display()))?;
         }
-        Self(names)
+        Ok(())
     }
 
-    /// Returns whether a build has written the file with this path in the folder.
-    pub(crate) fn has(&self, name: &str) -> bool {
-        is_bundle(name) || self.0.contains(name)
+    fn remove_others(&self) -> io::Result<()> {
+        let files: BTreeSet<_> = self.files.iter().map(|(name, _)| Path::new(name)).collect();
+        let folders: BTreeSet<_> = files.iter().flat_map(|file| file.ancestors().skip(1)).collect();
+        for entry in
+            WalkDir::new(&self.folder).min_depth(1).contents_first(true).into_iter().flatten()
+        {
+            let path = entry.path();
+            let name = path.strip_prefix(&self.folder).unwrap_or(path);
+            let removed = if entry.file_type().is_dir() {
+                // A folder's name may be private too.
+                if folders.contains(name) { continue } else { fs::remove_dir_all(path) }
+            } else if files.contains(name) || name == Path::new(SUMMARY) || is_unfinished(path) {
+                continue;
+            } else {
+                fs::remove_file(path)
+            };
+            // Another build with the same settings may have been quicker.
+            removed.or_else(|error| if path.exists() { Err(error) } else { Ok(()) })?;
+        }
+        Ok(())
     }
-}
-
-/// Writes a file unless it has these bytes, so that a watcher sees no change.
-pub(crate) fn update(file: &Path, bytes: &[u8]) -> io::Result<()> {
-    if fs::read(file).is_ok_and(|old| old == bytes) {
-        return Ok(());
-    }
-    fs::create_dir_all(file.with_file_name(""))?;
-    replace(file, bytes)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use notes::fixture::Fixture;
+    use serde_json::json;
+
+    use super::*;
 
     #[test]
-    fn a_full_build_removes_the_files_of_earlier_builds_and_no_others() {
-        let old =
-            ["src/bundles/0123456789abcdef.js", "src/bundles/zoo/a.svg", "src/bundles/mine.js"];
-        let fixture = Fixture::new(&old.map(|name| (name, "old")));
+    fn a_stage_gets_exactly_the_files_of_the_last_build() {
+        let old = ["SUMMARY.md", "diary/scan.png", "bundles/old.js", "a/b.png/c", "a/kept.png"];
+        let old = old.map(|name| format!("{STOCK}/{name}"));
+        let mut files: Vec<_> = old.iter().map(|name| (&**name, "old")).collect();
+        files.push(("src/new.png", "new"));
+        let fixture = Fixture::new(&files);
         let project = fixture.project();
-        fs::write(project.src().join("bundles/cards.js"), cards::START).unwrap();
-        let left = |all| {
-            write(project, &Files::from([("zoo/b.svg".into(), b"new".into())]), all).unwrap();
-            old.map(|name| project.root().join(name).exists())
-        };
-        assert_eq!([left(false), left(true)], [[true; 3], [false, false, true]]);
-        assert_eq!(fs::read(project.src().join("bundles/zoo/b.svg")).unwrap(), b"new");
+        let mut stage = Stage::of(project, &json!({ "book": { "src": STOCK } })).unwrap();
+        let copies = ["a/b.png", "a/kept.png", "bundles/made.js"];
+        let copies = copies.map(|name| (name.into(), project.src().join("new.png")));
+        stage.add(&copies.into(), Files::from([("made.js".into(), b"made".into())]));
+        stage.write().unwrap();
+
+        let entries = WalkDir::new(&stage.folder).min_depth(1).sort_by_file_name().into_iter();
+        let found = entries.flatten().map(|entry| {
+            let text = fs::read_to_string(entry.path()).unwrap_or_default();
+            format!("{} {text}", entry.file_name().display())
+        });
+        assert_eq!(
+            found.collect::<Vec<_>>(),
+            ["SUMMARY.md old", "a ", "b.png new", "kept.png new", "bundles ", "made.js made"]
+        );
     }
 
     #[test]
-    fn an_owner_s_file_is_neither_removed_nor_overwritten() {
-        for name in ["cards.js", "prose.js", "zoo/a.svg", "python/notes.py"] {
-            let fixture = Fixture::new(&[(&format!("src/bundles/{name}"), "mine")]);
-            let project = fixture.project();
-            let build = |name: &str| write(project, &Files::from([(name.into(), vec![])]), true);
-            assert!(build("zoo/b.svg").is_ok() && build(name).is_err(), "{name}");
-            assert_eq!(fs::read(project.src().join(FOLDER).join(name)).unwrap(), b"mine");
+    fn no_other_folder_is_taken_for_a_stage() {
+        let project = Project::at("nowhere".as_ref());
+        for source in [json!(null), json!("src"), json!(".staged"), json!(".staged/../src")] {
+            assert!(
+                Stage::of(&project, &json!({ "book": { "src": source } })).is_err(),
+                "{source}"
+            );
         }
     }
 }

@@ -7,12 +7,12 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use front::files::update;
 use front::project::{Project, clean, list_files};
 use notes::hash::sha256;
 use notes::problem::Problem;
 use serde_json::Value;
 
-use crate::output::stage;
 use crate::paths::HEAD;
 use crate::steps::Files;
 
@@ -49,14 +49,14 @@ pub(crate) fn write(
         } else {
             let what = format!(
                 "this file is not used: put CSS into {OWN_STYLE}, a replacement for a file of mdBook into {THEME}, \
-                 and other files below src/"
+                 and other files below src/, with their paths in `also-publish` of book.toml"
             );
             warnings.push(Problem::new(&name, what));
         }
     }
     let path = project.root().join(HEAD);
     if !path.exists() || fs::read_to_string(&path).is_ok_and(|old| is_generated(&old)) {
-        stage::update(&path, signed(&head).as_bytes()).context(HEAD)?;
+        update(&path, signed(&head)).context(HEAD)?;
     } else {
         let what = format!(
             "this file has your text, so the link previews and the folder {OWN} are not added to it, and git ignores \

@@ -1,5 +1,5 @@
-//! Keeps builds with different settings apart. mdBook copies `src/bundles` only after it has rendered the pages, so a
-//! build with solutions or private pages that wrote there meanwhile would put its cards into a copy without them.
+//! Keeps builds with different settings apart. mdBook reads the theme and copies its stage only after this program
+//! has ended. A build with solutions or private pages that wrote there meanwhile would put them into the other's site.
 //!
 //! A build therefore leaves a claim, which is named after its mdBook process and lasts until that ends. A server never
 //! ends, so each claim also expires.

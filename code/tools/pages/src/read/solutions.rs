@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use notes::document::{Document, Fence, Fold};
-use notes::html::{self, Token};
 use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
@@ -22,7 +21,7 @@ pub(crate) const UNOPENED: &str = "this </details> closes nothing, so a solution
 pub(crate) const UNMARKED: &str = "this looks like a solution, but would be published: write <details class=\"solution\"> or `> [!solution]-`, or `hint` in the place of `solution` to keep it";
 const SPILLED: &str = "this solution ends in the middle of a file that it includes, so the rest would be published: write it as <details class=\"solution\">, outside any quotation";
 const SPLIT: &str = "this solution begins in an included file and goes on after it, so the search and the cards would quote it: begin it in the page";
-const UNFOLDED: &str = "this is published, because it is in no fold: if it is a solution, put it into `> [!solution]-` or <details class=\"solution\">";
+const UNFOLDED: &str = "this looks like a solution, but is in no fold, so it cannot be hidden: put it into `> [!solution]-` or <details class=\"solution\">, or into `> [!hint]-` to publish it";
 const GUESSED: &str = "this callout is hidden because of its title: make it a `[!solution]` if that is right, or a `[!hint]` to publish it";
 
 /// The solutions of a page.
@@ -59,9 +58,11 @@ impl Solutions {
     }
 
     /// Returns the headings, paragraphs and blocks outside solutions that are called solutions. Nothing says where they end,
-    /// and notes often describe the solution of a problem, so they only get a warning.
+    /// so they cannot be hidden.
     pub(crate) fn unfolded(&self) -> Vec<Problem> {
         let (text, mut found) = (self.shown.text(), Vec::new());
+        let public = self.shown.folds().into_iter().filter(is_marked_public);
+        let public: Vec<_> = public.filter_map(|fold| fold.element.outer()).collect();
         let mut events = self.shown.events().iter().peekable();
         while let Some((event, range)) = events.next() {
             let label = match (event, events.peek()) {
@@ -90,6 +91,7 @@ impl Solutions {
                 && !label.starts_with("<details class=\"hint")
                 && without_tags(label).trim().lines().next().is_some_and(names_a_solution)
                 && !is_in(&self.folds, range.start)
+                && !is_in(&public, range.start)
             {
                 found.push(self.shown.problem(range.start, UNFOLDED));
             }
@@ -159,13 +161,6 @@ fn folds_of(page: &Document) -> Result<Vec<Range<usize>>, Problem> {
         }
         if tag.has_class("solution") && !is_in(&solutions, *start) {
             return Err(page.problem(*start, UNMARKED));
-        }
-    }
-    // mdBook publishes comments, and thus a solution that is commented out.
-    let opens_solution = |(tag, _): &(Token, _)| tag.opens("details") && tag.has_class("solution");
-    for (comment, bytes) in page.comments() {
-        if html::in_html(comment).iter().any(opens_solution) && !is_in(&solutions, bytes.start) {
-            solutions.push(bytes.clone());
         }
     }
     Ok(solutions)

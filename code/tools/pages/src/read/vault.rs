@@ -4,8 +4,8 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use front::course::is_of_the_course;
 use front::course::markdown::decoded;
+use front::course::{KEPT_FROM_GIT, absent_pages, is_of_the_course};
 use front::project::Project;
 use notes::dialects::{FrontMatter, property, without_comments};
 use notes::document::Document;
@@ -61,7 +61,11 @@ impl<'a> Vault<'a> {
             && !path.contains(':')
             && match self.find(page, &name) {
                 Some(file) => self.is_private(file),
-                None => path.ends_with(".md") && self.may_lack(&beside(page, &name)),
+                None => {
+                    name.ends_with(".md")
+                        && (self.is_absent(&name)
+                            || path.ends_with(".md") && self.may_lack(&beside(page, &name)))
+                }
             }
         {
             return true;
@@ -84,6 +88,13 @@ impl<'a> Vault<'a> {
     /// Returns whether a missing page may be a private one, because this is a clone, and its folder has such pages.
     pub(super) fn may_lack(&self, page: &str) -> bool {
         self.records().1.says(HAS_PRIVATE_PAGES, page) && !HeldBack::is_here(self.cache.project())
+    }
+
+    /// Returns whether a link names a private page that SUMMARY.md lists, and that this clone lacks.
+    pub(super) fn is_absent(&self, name: &str) -> bool {
+        self.cache.depend_on(&[KEPT_FROM_GIT]);
+        let absent = absent_pages(self.cache.project());
+        absent.iter().any(|page| stem(page) == stem(name))
     }
 
     /// Returns whether an import has brought a page in or listed it.
@@ -169,6 +180,11 @@ impl<'a> Vault<'a> {
         self.cache.depend_on(&[format!("src/{page}")]);
         self.places.borrow_mut().entry(page.into()).or_insert_with(read).get(&key(place)).cloned()
     }
+}
+
+/// Returns the name by which a link finds a page.
+fn stem(path: &str) -> String {
+    folded(path.rsplit('/').next().unwrap_or(path).trim_end_matches(".md"))
 }
 
 /// Returns the name of a place without case and punctuation. That of a block keeps its `^`.

@@ -20,7 +20,7 @@ pub const MODULE: &str = "code/live/judge/judge.wasm.gz";
 /// The folder of the verdicts that `tests/browser/record-verdicts.mjs` writes.
 const RECORDED: &str = "code/live/judge/recorded";
 
-/// Its file in `src/bundles`. Some servers would unpack a file that ends in `.gz`.
+/// Its file in the site's folder `bundles`. Some servers would unpack a file that ends in `.gz`.
 const PUBLISHED: &str = "judge.bin";
 
 /// Returns what the page needs for the program of an editor.

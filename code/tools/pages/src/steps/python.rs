@@ -24,7 +24,7 @@ const INPUTS: [&str; 7] = [
     "LICENSE-MIT",
 ];
 
-/// The grader's file in `src/bundles`. Some servers would unpack a file that ends in `.gz`.
+/// The grader's file in the site's folder `bundles`. Some servers would unpack a file that ends in `.gz`.
 const GRADER: &str = "python/grader.bin";
 
 /// What the page of a practice problem says above its editor.

@@ -119,7 +119,7 @@ fn entries(file: &Path) -> Entries {
 fn write(file: &Path, entries: &Entries) -> std::io::Result<()> {
     let lines = entries.iter().map(|(id, (time, hash))| format!("{time} {hash} {id}\n"));
     fs::create_dir_all(file.parent().unwrap_or(file))?;
-    fs::write(file, lines.collect::<String>())
+    front::files::replace(file, lines.collect::<String>())
 }
 
 #[cfg(test)]

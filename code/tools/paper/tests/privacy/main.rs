@@ -5,6 +5,7 @@
 #![cfg(test)]
 
 mod places;
+mod stock;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -40,10 +41,15 @@ impl Notebook {
     fn new(seed: u64) -> Self {
         let command = format!("'{}' preprocess", TOOL.display());
         let book = format!(
-            "[preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n[output.html]\ntheme = 'code/tools/book/theme'\n"
+            "[book]\nsrc = '.staged/mdbook'\n[build]\nextra-watch-dirs = ['src']\n\
+             [preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n\
+             also-publish = ['place11/.well-known', 'place13/.nojekyll']\n\
+             [output.html]\ntheme = 'code/tools/book/theme'\n"
         );
         let fixture = Fixture::new(&[
             ("book.toml", &book),
+            (".staged/mdbook/SUMMARY.md", ""),
+            (".gitignore", include_str!("../../../../../.gitignore")),
             // The tool recognises its notebook by these two.
             ("code/tools/front/src/course.rs", ""),
             ("code/tools/pages/Cargo.toml", ""),
@@ -117,6 +123,14 @@ impl Notebook {
 
     /// Types a command of `mdbook` or `paper`, and returns whether it succeeds, and its messages.
     fn run(&self, words: &str, variables: &[(&str, &str)]) -> (bool, String) {
+        let output = self.command(words).envs(variables.iter().copied()).output().unwrap();
+        (
+            output.status.success(),
+            String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into(),
+        )
+    }
+
+    fn command(&self, words: &str) -> Command {
         let (program, arguments) = words.split_once(' ').unwrap();
         let mut command = match program {
             "paper" => Command::new(&*TOOL),
@@ -125,11 +139,7 @@ impl Notebook {
         command.args(arguments.split(' ')).current_dir(self.root());
         command.env("CARGO_MANIFEST_DIR", self.root().join("code/tools/pages"));
         command.env("DISTSYS_PYODIDE", "none").env("DISTSYS_SOLUTIONS", "shown");
-        let output = command.envs(variables.iter().copied()).output().unwrap();
-        (
-            output.status.success(),
-            String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into(),
-        )
+        command
     }
 
     #[track_caller]
@@ -190,21 +200,31 @@ fn search_the_site(command: &str, seed: u64) {
     }
     let solutions = if seed.is_multiple_of(2) { "hidden" } else { "shown" };
     let said = notebook.succeeds(command, &[("DISTSYS_SOLUTIONS", solutions)]);
+    let folder = match command {
+        "mdbook build" => "book",
+        "mdbook build -d elsewhere" => "elsewhere",
+        _ => "code/target/book",
+    };
     notebook
-        .succeeds("paper cards code/target/book/alone.apkg", &[("DISTSYS_SOLUTIONS", solutions)]);
-    let site = notebook.texts("code/target/book");
+        .succeeds(&format!("paper cards {folder}/alone.apkg"), &[("DISTSYS_SOLUTIONS", solutions)]);
+    let site = notebook.texts(folder);
     assert_eq!(having("zsecret", &site), [""; 0]);
     assert_eq!(having("zanswer", &site).is_empty(), solutions == "hidden");
     for marker in &notebook.markers {
         assert!(!having(marker, &site).is_empty(), "{marker} is lost:\n{said}");
     }
-    assert!(
-        said.contains("no page uses them: src/place12/unused.pdf, src/place14/kept.log\n"),
-        "{said}"
+    let list = fs::read_to_string(notebook.root().join("code/target/left-out.txt")).unwrap();
+    let note = format!(
+        "leaves out {} files and folders of src/. code/target/left-out.txt",
+        list.lines().count()
     );
-    assert!(said.contains("Left out because of front matter: src/place0/"), "{said}");
+    assert!(said.contains(&note), "{said}");
+    for line in ["src/place12/unused.pdf\t", "src/place0/zsecret0x.md\tbecause of front matter"] {
+        assert!(list.contains(line), "{list}");
+    }
     let mut after = notebook.texts("src");
-    after.retain(|name, _| !name.starts_with("src/bundles"));
+    // There is no repository that could hold the rules for git.
+    after.remove("src/.gitignore");
     assert_eq!(after, notes);
 }
 
@@ -222,17 +242,26 @@ fn its_pdfs_have_no_secret_either() {
 
 #[test]
 #[ignore = "needs mdBook"]
-fn stock_mdbook_leaves_out_private_pages_and_names_private_files() {
+fn a_failed_build_leaves_the_earlier_site() {
     let notebook = Notebook::new(0);
-    let said = notebook.succeeds("mdbook build", &[]);
-    let (private, harmless) = said.split_once("files that no page needs").expect(&said);
-    for file in ["src/place0/img/a b.svg", "src/place18/zsecret18x.pdf", "src/place9/part.txt"] {
-        assert!(private.contains(&format!("\n  {file}\n")), "{file} is not named in {said}");
+    notebook.succeeds("paper build", &[]);
+    let site = notebook.texts("code/target/book");
+    notebook.write("src/place5/a.md", "{{#run gone.py}}\n");
+    assert!(!notebook.run("paper build", &[]).0);
+    assert!(notebook.texts("code/target/book") == site);
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_site_without_solutions_has_no_edit_links_and_is_marked() {
+    let notebook = Notebook::new(0);
+    for (solutions, is_hidden) in [("shown", false), ("hidden", true)] {
+        let repository = ("DISTSYS_REPOSITORY", "https://example.org/notes");
+        notebook.succeeds("paper build", &[repository, ("DISTSYS_SOLUTIONS", solutions)]);
+        assert_eq!(having(repository.1, &notebook.texts("code/target/book")).is_empty(), is_hidden);
+        let site = notebook.root().join("code/target/book");
+        assert_eq!(pages::output::stage::hides_solutions(&site), is_hidden);
     }
-    assert!(harmless.contains(".obsidian") && harmless.contains("`cargo book build`"), "{said}");
-    let mut pages = notebook.texts("book");
-    pages.retain(|name, _| name.ends_with(".html") || name.ends_with(".js"));
-    assert_eq!(having("zsecret", &pages), [""; 0]);
 }
 
 #[test]
@@ -262,6 +291,7 @@ fn only_a_preview_has_the_pages_that_an_import_has_held_back() {
     notebook.succeeds("mdbook build", &PREVIEW);
     let page = &notebook.texts("book")["book/v/home/visa.html"];
     assert!(page.contains("<strong>Private.</strong>") && page.contains("v/scans/scan.png"));
+    assert!(notebook.root().join("book/v/scans/scan.png").exists());
     notebook.succeeds("paper build", &[]);
     assert_eq!(having("zheldback", &notebook.texts("code/target/book")), [""; 0]);
 }

@@ -7,12 +7,13 @@ pub(crate) struct Place {
 }
 
 /// What stands for `PRIVATE` in a file.
-pub(crate) const FRONT_MATTER: [&str; 5] = [
+pub(crate) const FRONT_MATTER: [&str; 6] = [
     "---\npublish: false\n---\n",
     "---\npublish: False # until the exam\n---\n",
     "\u{feff}---\ndate of the lecture: 2026-10-01\ndraft: True\n---\n",
     "---\n{tags: [a], \"publish\": no}\n---\n",
     "+++\ndraft = true\n+++\n",
+    "---\nshare: false\n---\n",
 ];
 
 /// What stands for `PICTURE`.
@@ -31,7 +32,7 @@ pub(crate) const LESSON: &str = "# SECRET\n\nA <dfn id=\"term-DIR\" title=\"SECR
 const PROGRAM: (&str, &str) = ("main.rs", "fn main() { println!(\"SECRET\") }");
 const LISTED: &str = "- [A](DIR/a.md)\n";
 
-pub(crate) const PLACES: [Place; 20] = [
+pub(crate) const PLACES: [Place; 22] = [
     Place {
         summary: "- [SECRET](DIR/SECRET.md)\n",
         files: &[("SECRET.md", "PRIVATELESSON\nPICTURE"), ("img/a b.svg", "SECRET"), PROGRAM],
@@ -85,7 +86,10 @@ pub(crate) const PLACES: [Place; 20] = [
     Place {
         summary: LISTED,
         files: &[
-            ("a.md", "---\nwhat I think of it: SECRET\n---\nMARKER\n\n<!-- PICTURE -->\n"),
+            (
+                "a.md",
+                "---\nwhat I think of it: SECRET\n---\nMARKER <!-- SECRET -->\n\n<!-- PICTURE\n\nLESSON -->\n",
+            ),
             ("img/a b.svg", "SECRET"),
         ],
     },
@@ -107,6 +111,7 @@ pub(crate) const PLACES: [Place; 20] = [
             (".obsidian/a.json", "SECRET"),
             (".env", "SECRET"),
             (".well-known/a", "MARKER"),
+            ("tool/target/debug/a.d", "SECRET"),
         ],
     },
     Place {
@@ -116,7 +121,7 @@ pub(crate) const PLACES: [Place; 20] = [
             ("#a.md#", "SECRET"),
             ("a.BAK", "SECRET"),
             ("a.md.1", "SECRET"),
-            ("unused.pdf", "MARKER"),
+            ("unused.pdf", "SECRET"),
         ],
     },
     Place {
@@ -129,7 +134,7 @@ pub(crate) const PLACES: [Place; 20] = [
             (".gitignore", "*.log\n!kept.log\nSECRET/\n"),
             ("a.log", "SECRET"),
             ("SECRET/b.png", ""),
-            ("kept.log", "MARKER"),
+            ("kept.log", "SECRET"),
         ],
     },
     Place {
@@ -173,5 +178,13 @@ pub(crate) const PLACES: [Place; 20] = [
             ("scans/1.jpg", "SECRET"),
             ("Thumbs.db", "SECRET"),
         ],
+    },
+    Place {
+        summary: "",
+        files: &[("../python/marks.js", "SECRET"), ("../bundles/old.js", "SECRET")],
+    },
+    Place {
+        summary: "",
+        files: &[("../404.md", "MARKER %%SECRET%% <!-- SECRET -->"), ("../index.html", "SECRET")],
     },
 ];

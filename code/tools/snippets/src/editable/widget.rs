@@ -14,7 +14,7 @@ use crate::run_buttons::{Breadth, Button, Buttons};
 pub struct Widget {
     /// One line of HTML.
     pub html: String,
-    /// The names and texts of the files in `src/bundles`: the program, its bundle, and those for its judge.
+    /// The names and texts of the files in the site's folder `bundles`: the program, its bundle, and those for its judge.
     pub files: Vec<(String, String)>,
     /// The name under which the program's script stores it.
     pub name: String,
@@ -27,7 +27,7 @@ pub struct Widget {
 pub struct PageJudge {
     /// A `JudgeInPage` of `src/edit/page-judge.js`, or `null` if the program has only its quick runs there.
     pub data: Value,
-    /// The names and texts of further files in `src/bundles`.
+    /// The names and texts of further files in the site's folder `bundles`.
     pub files: Vec<(String, String)>,
 }
 

@@ -32,7 +32,7 @@ const SETTINGS: [&str; 9] = [
 
 /// The files and folders that the notebook's commands write outside the build folder.
 const WRITTEN: [&str; 4] =
-    ["book", "code/projects.txt", "code/tools/book/theme/head.hbs", "src/bundles"];
+    [".staged", "book", "code/projects.txt", "code/tools/book/theme/head.hbs"];
 
 /// The names by which code reaches the disk, the environment, the network or another program. A false alarm only costs time.
 const OUTSIDE: [&str; 11] = [

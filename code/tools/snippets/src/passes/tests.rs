@@ -30,7 +30,7 @@ fn a_change_ends_the_passes_that_may_depend_on_it_and_no_others() {
     let tests = [(OF_THE_COURSE, "f()"), (OF_THE_COURSE, "my_code::f()"), (OWN, "f()")];
     assert_eq!(pass(project, tests), [false; 3]);
     for (files, expected) in [
-        ("src/a.md src/.a.md.swp src/bundles/a.js book/a.html .git/index", [true; 3]),
+        ("src/a.md src/.a.md.swp .staged/mdbook/bundles/a.js book/a.html .git/index", [true; 3]),
         ("code/my_code/src/a.rs src/a.csv data/a.txt", [true, false, false]),
         ("code/src/a.rs code/Cargo.lock book.toml .cargo/config.toml", [false; 3]),
         ("code/tools/a.rs code/target/a.rlib", [false; 3]),

@@ -155,6 +155,6 @@ fn the_rules_leave_the_pages_once_there_is_a_repository_and_each_work_tree_keeps
     git(&fixture, "-c user.name=a -c user.email=a@example.org commit --quiet --message notes");
     git(&fixture, "worktree add --quiet .git/other");
     let other = Project::at(&fixture.project().root().join(".git/other"));
-    run(&other, &other.src().join("v"), false).unwrap();
+    agreeing(&other, &other.src().join("v")).unwrap();
     assert!(!staged(&fixture).contains("SECRET"));
 }

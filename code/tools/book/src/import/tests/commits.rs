@@ -108,14 +108,14 @@ fn a_page_that_is_released_reaches_the_commit_with_its_picture() {
 #[ignore = "needs git"]
 fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     let fixture = repository(&[
-        ("v/Open.md", ""),
-        ("v/job/It's [aSECRET].md", "![](a.png)"),
-        ("v/job/a.png", "SECRET"),
+        ("src/v/Open.md", ""),
+        ("src/v/job/It's [aSECRET].md", "![](a.png)"),
+        ("src/v/job/a.png", "SECRET"),
     ]);
-    import(&fixture, "v");
+    import(&fixture, "src/v");
     assert!(staged(&fixture).contains("SECRET"));
-    write(&fixture, "v/job/It's [aSECRET].md", format!("{PRIVATE}![](a.png)"));
-    let (report, summary) = import(&fixture, "v");
+    write(&fixture, "src/v/job/It's [aSECRET].md", format!("{PRIVATE}![](a.png)"));
+    let (report, summary) = import(&fixture, "src/v");
     assert!(
         !summary.contains("job") && read(&fixture, "own/private/unlisted.txt").contains("SECRET")
     );
@@ -124,7 +124,7 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     assert!(!commit.contains("SECRET"), "{commit}");
     assert!(
         read(&fixture, "src/v/job/a.png") == "SECRET"
-            && !import(&fixture, "v").0.contains("warning")
+            && !import(&fixture, "src/v").0.contains("warning")
     );
 }
 
@@ -132,15 +132,15 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
 #[ignore = "needs git"]
 fn what_a_commit_gets_all_the_same_is_named() {
     let fixture = repository(&[
-        ("v/Open.md", "%%a remark%% [[visa|this]] <!-- another -->"),
-        ("v/Private/Visa.md", ""),
-        ("v/Marks.md", PRIVATE),
-        ("v/.gitignore", "!Marks.md\n"),
+        ("src/v/Open.md", "%%a remark%% [[visa|this]]"),
+        ("src/v/Other.md", "<!-- another -->"),
+        ("src/v/Private/Visa.md", ""),
+        ("src/v/Marks.md", PRIVATE),
+        ("src/v/.gitignore", "!Marks.md\n"),
     ]);
-    let report = import(&fixture, "v").0;
+    let report = import(&fixture, "src/v").0;
     for said in [
-        "a commit has them: src/v/Open.md.",
-        "source and in a commit: src/v/Open.md.",
+        "a commit has them: src/v/Open.md, src/v/Other.md.",
         "src/v/Open.md names v/Private/Visa.md",
         "asks for them: src/v/Marks.md.",
     ] {
@@ -153,7 +153,7 @@ fn what_a_commit_gets_all_the_same_is_named() {
 fn nothing_is_copied_if_git_cannot_read_the_repository() {
     let fixture = repository(&[("v/Marks.md", PRIVATE)]);
     write(&fixture, ".git/config", "[broken");
-    let error = run(fixture.project(), &fixture.project().root().join("v"), false).unwrap_err();
+    let error = agreeing(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
     assert!(error.to_string().contains(".git/config"), "{error}");
     assert!(!fixture.project().src().join("v").exists());
 }
@@ -169,18 +169,20 @@ fn a_refused_folder_stays_private_until_the_owner_changes_their_mind() {
             asked.push(format!("{folder}: {}", pages.join(" ")));
             Ok(folder == yes)
         };
-        run_asking(project, &from, false, &mut ask).unwrap();
+        run(project, &from, Consent::Asked(&mut ask)).unwrap();
         asked
     };
     assert_eq!(asked("v/Work"), ["v: a.md", "v/Home: b.md", "v/Work: d.md"]);
     write(&fixture, "v/Work/e.md", "");
-    assert_eq!(asked(""), [""; 0]);
+    assert_eq!(asked("v/Work"), ["v/Work: e.md"]);
+    write(&fixture, "v/Work/f.md", "");
+    assert_eq!([asked(""), asked("")], [vec!["v/Work: f.md"], vec![]]);
     import(&fixture, "v");
     assert_eq!(Vec::from_iter(listed_in(project, "v").unwrap()), ["v/Work/d.md", "v/Work/e.md"]);
-    write(&fixture, "own/private/declined.txt", "v/*.md\r\n");
+    write(&fixture, "own/private/declined.txt", "v/*.md\r\nv/Work/f.md\r\n");
     assert_eq!(asked("v/Home"), ["v/Home: b.md", "v/Home/x: c.md"]);
-    run(project, &from, true).unwrap();
-    assert_eq!(listed_in(project, "v").unwrap().len(), 5);
+    run(project, &from, Consent::All).unwrap();
+    assert_eq!(listed_in(project, "v").unwrap().len(), 6);
 }
 
 #[test]
@@ -216,17 +218,11 @@ fn a_file_is_named_once_even_if_git_tracks_it_already() {
 #[test]
 #[ignore = "needs git"]
 fn the_record_does_not_name_a_copy_that_git_ignores() {
-    let fixture = repository(&[("v/a.md", ""), ("v/ex/main.py", ""), ("v/ex/SECRET.key", "")]);
+    let fixture =
+        repository(&[("v/a.md", ""), ("v/ex/main.py", "glob('*.key')"), ("v/ex/SECRET.key", "")]);
     write(&fixture, "src/.gitignore", "*.key\n");
     import(&fixture, "v");
+    assert!(fixture.project().src().join("v/ex/SECRET.key").exists());
     let commit = staged(&fixture);
     assert!(commit.contains("\"ex/main.py\"") && !commit.contains("SECRET"), "{commit}");
-}
-
-#[test]
-fn a_page_that_becomes_public_by_its_new_name_gets_a_warning() {
-    let fixture = notebook(&[("v/a.md", ""), ("v/Private/diary.md", NOTE)]);
-    import(&fixture, "v");
-    rename(&fixture, "v/Private/diary.md", "v/diary.md");
-    assert!(import(&fixture, "v").0.contains("warning: src/v/diary.md was not published as"));
 }

@@ -16,7 +16,7 @@ fn imported_by_the_release() -> Fixture {
     write(&fixture, ".gitignore", "/log/\n");
     for file in files_below(&stored, &mut Vec::new()).unwrap() {
         // Under their real names, the rules would keep the fixture itself from git.
-        let name = key(&file).replace("/gitignore", "/.gitignore");
+        let name = file.replace("/gitignore", "/.gitignore");
         write(&fixture, &name, fs::read(stored.join(file)).unwrap());
     }
     fixture
@@ -37,7 +37,7 @@ fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
     let (project, summary) = (fixture.project(), read(&fixture, "src/SUMMARY.md"));
     let records = || {
         let files = files_below(&project.root().join("own"), &mut Vec::new()).unwrap();
-        let names = files.into_iter().map(|file| format!("own/{}", key(&file)));
+        let names = files.into_iter().map(|file| format!("own/{file}"));
         names.map(|name| (read(&fixture, &name), name)).collect::<Vec<_>>()
     };
     let (imported, before) = (Imported::read(project).unwrap(), records());
@@ -45,12 +45,12 @@ fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
         assert!(imported.says(key, "log/Quorums.md"), "{key}");
     }
     let held_back = HeldBack::read(project.root()).unwrap();
-    assert_eq!(Vec::from_iter(held_back.paths()), ["log/Home/", "log/Marks.md"]);
+    assert_eq!(Vec::from_iter(held_back.paths.all()), ["log/Home/", "log/Marks.md"]);
     assert_eq!(Vec::from_iter(&held_back.pages), ["log/Home/Plans.md", "log/Marks.md"]);
     assert_nothing_private_is_staged(&fixture);
 
     let mut ask = |folder: &str, _: &[&str]| panic!("the import takes {folder} for a new folder");
-    let report = run_asking(project, &project.root().join("log"), false, &mut ask).unwrap();
+    let report = run(project, &project.root().join("log"), Consent::Asked(&mut ask)).unwrap();
     assert!(!report.iter().any(|line| line.starts_with("warning")), "{report:?}");
     assert_eq!((read(&fixture, "src/SUMMARY.md"), records()), (summary, before));
     assert!(!project.src().join(".gitignore").exists());

@@ -6,12 +6,11 @@
 //! - it is a program as a whole, with a `main.py` or a `Cargo.toml`, or
 //! - a public page links to it, or to a source file in it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use front::course::is_of_the_course;
 use front::project::is_folder_of_a_tool;
-use snippets::run_buttons::FOLDER;
 use walkdir::{DirEntry, WalkDir};
 
 use super::folder_of;
@@ -45,9 +44,8 @@ impl Folders {
         let src = project.src();
         let mut folders =
             Self { src: src.clone(), pages: BTreeMap::new(), pages_of_sources: BTreeMap::new() };
-        let written = src.join(FOLDER);
         let mut sources = Vec::new();
-        for file in walk(&src, &|entry| entry.path() != written) {
+        for file in walk(&src, &|_| true) {
             let path = with_slashes(file.strip_prefix(&src).unwrap_or(&file));
             if is_source(&file) {
                 sources.push(file);
@@ -111,15 +109,6 @@ impl Folders {
     /// Returns whether the nearest folder with pages has only private ones.
     pub(super) fn is_among_private_pages(&self, file: &Path) -> bool {
         self.nearest(file).is_some_and(|(_, pages)| pages.iter().all(|page| !page.is_public))
-    }
-
-    /// Returns all files of a program's folder, unless that is the top of the notes or has a private page.
-    pub(super) fn all_of_its_own(&self, folder: &Path) -> BTreeSet<PathBuf> {
-        let has_private_page = self.at_and_below(folder).flatten().any(|page| !page.is_public);
-        if self.is_top(folder) || has_private_page {
-            return BTreeSet::new();
-        }
-        files_below(folder).into_iter().collect()
     }
 }
 

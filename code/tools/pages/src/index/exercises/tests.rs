@@ -1,7 +1,7 @@
 use notes::fixture::Fixture;
 
 use super::*;
-use crate::index::public::{Files, Publication, Reason};
+use crate::index::public::{Files, Publication};
 
 const PRIVATE: &str = "---\npublish: false\n---\n";
 
@@ -217,7 +217,7 @@ fn a_bare_name_holds_back_only_the_code_to_which_it_leads() {
         ("src/l/ex4/hints/README.md", ""),
     ]);
     let private = ["ex3/draft.py", "ex3/first.py", "ex4/main.py", "old.py", "work/lost.py"];
-    assert_eq!(files.private, private.map(|file| (format!("l/{file}"), Reason::PrivateUse)).into());
+    assert_eq!(files.private, private.map(|file| format!("l/{file}")).into());
     assert!(files.code.sources.contains("src/l/net.py"));
 }
 

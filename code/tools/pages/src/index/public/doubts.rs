@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use anyhow::Result;
 use front::project::Project;
-use notes::dialects::{Comments, FrontMatter, visible, without_front_matter};
+use notes::dialects::{Comments, FrontMatter, broken_html_comment, visible, without_front_matter};
 use notes::document::Document;
 use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
@@ -18,8 +18,12 @@ const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backtic
 
 /// Returns the doubts about a page, which has its includes.
 pub fn of_page(project: &Project, page: &Document) -> Vec<Problem> {
-    let found =
-        [of_front_matter(page.name(), page.text()), of_marks(page), of_includes(project, page)];
+    let found = [
+        of_front_matter(page.name(), page.text()),
+        of_marks(page),
+        of_html_comments(page),
+        of_includes(project, page),
+    ];
     found.into_iter().flatten().chain(idle_marks(page)).collect()
 }
 
@@ -49,6 +53,13 @@ fn of_marks(page: &Document) -> Option<Problem> {
         );
     }
     Some(page.problem(last, &format!("{what}. {ESCAPE}")))
+}
+
+fn of_html_comments(page: &Document) -> Option<Problem> {
+    let page = visible(page);
+    let what = "an empty line ends this `<!--` early, so the rest of the comment would be published: \
+        begin the comment on a line of its own, below an empty one. To show these signs, put them into backticks";
+    broken_html_comment(&page).map(|at| page.problem(at, what))
 }
 
 /// Finds code with a mark in a comment. Obsidian ends the comment there, although its author may not mean to.
@@ -90,7 +101,7 @@ pub(super) fn of_summary(project: &Project) -> Option<Problem> {
     let comment = Comments::of(&summary).closed.into_iter().next()?;
     Some(summary.problem(
         comment.start,
-        "mdBook reads this file itself, and would publish this comment: write <!-- and --> instead",
+        "this kind of comment hides nothing in the table of contents: write <!-- and --> instead",
     ))
 }
 
@@ -190,7 +201,6 @@ fn idle_marks(page: &Document) -> Vec<Problem> {
     };
     let places =
         page.events().iter().filter_map(|(event, bytes)| Some((place(event, bytes.start)?, bytes)));
-    let places = places.chain(page.comments().map(|(_, bytes)| ("an HTML comment", bytes)));
     let mut problems = Vec::new();
     for (place, bytes) in places {
         if let [(first, _), _, ..] =

@@ -1,40 +1,33 @@
-//! Finds the private files that a commit has or would get. A site leaves them out, but a repository may be public too.
+//! Finds where git and the site disagree: private files that a commit has or would get, and published
+//! files that a clone would lack.
 
 use std::collections::BTreeSet;
 
 use anyhow::Result;
-use front::course::is_of_the_course;
 use front::project::Project;
 
 use super::git::Commit;
 use super::held_back::HeldBack;
-use super::{Names, Reason, reason_for_page, text_in};
+use super::site::is_shipped;
+use super::{Names, marked};
 
-/// Returns the warnings about them, each with its remedy.
+/// Returns the warnings about private files, each with its remedy.
 pub fn warnings(project: &Project) -> Result<Vec<String>> {
+    let mut private = HeldBack::read(project.root())?.paths;
+    private.extend(marked::read(project.root()).all().iter().cloned());
+    if private.all().is_empty() {
+        return Ok(Vec::new());
+    }
     let Some(commit) = Commit::of(&project.src())? else { return Ok(Vec::new()) };
-    let (mut names, held_back) = (Names::new(project.root()), HeldBack::read(project.root())?);
-    let [mut tracked, mut offered, mut unguarded] = <[BTreeSet<String>; 3]>::default();
-    for file in commit.files().filter(|file| !is_of_the_course(&format!("src/{file}"))) {
-        let (name, entry) = (format!("src/{file}"), held_back.entry_for(file));
-        let is_private = if file.ends_with(".md") {
-            let text = text_in(&project.src().join(file)).unwrap_or_default();
-            entry.is_some()
-                || reason_for_page(&mut names, &name, &text)? == Some(Reason::FrontMatter)
-        } else {
-            // An owner may well want to track a dot-file.
-            entry.is_some() && names.reason(&name)? == Some(Reason::HeldBack)
+    let [mut tracked, mut offered] = <[BTreeSet<String>; 2]>::default();
+    for file in commit.files().filter(|file| project.src().join(file).exists()) {
+        // An owner may well want to track a dot-file.
+        let is_dotted = file.contains("/.") && !file.ends_with(".md");
+        match private.entry_for(file).filter(|_| !is_dotted) {
+            Some(entry) if commit.tracks(file) => tracked.insert(format!("src/{entry}")),
+            Some(_) => offered.insert(format!("src/{file}")),
+            None => continue,
         };
-        if !is_private || !project.src().join(file).exists() {
-            continue;
-        }
-        let shown = format!("src/{}", entry.unwrap_or(file));
-        if commit.tracks(file) {
-            tracked.insert(shown.clone());
-        } else if entry.is_some() {
-            offered.insert(name);
-        }
-        unguarded.extend(entry.is_none().then_some(shown));
     }
     let list = |files: &BTreeSet<String>| files.iter().cloned().collect::<Vec<_>>().join(", ");
     let mut warnings = Vec::new();
@@ -46,12 +39,6 @@ pub fn warnings(project: &Project) -> Result<Vec<String>> {
             tracked.iter().map(|file| argument(file)).collect::<Vec<_>>().join(" ")
         ));
     }
-    if !unguarded.is_empty() {
-        warnings.push(format!(
-            "warning: `git add` would commit these private pages: {}. Keep them in a folder below src/, and run `cargo book import src/FOLDER`, which makes git ignore them.",
-            list(&unguarded)
-        ));
-    }
     if !offered.is_empty() {
         warnings.push(format!(
             "warning: `git add` would commit these private files, because a rule with `!` in a .gitignore asks for them: {}. Remove that rule.",
@@ -59,6 +46,28 @@ pub fn warnings(project: &Project) -> Result<Vec<String>> {
         ));
     }
     Ok(warnings)
+}
+
+/// Returns a warning if git ignores any of these `published` files below `src/`.
+pub fn of_ignored<'a>(
+    project: &Project,
+    published: impl IntoIterator<Item = &'a String>,
+) -> Result<Option<String>> {
+    let (mut names, mut ignored) = (Names::new(project.root()), Vec::new());
+    for name in
+        published.into_iter().filter(|file| !is_shipped(file)).map(|file| format!("src/{file}"))
+    {
+        if names.is_ignored(&name)? {
+            ignored.push(argument(&name));
+        }
+    }
+    Ok((!ignored.is_empty()).then(|| {
+        format!(
+            "warning: the site has files that git ignores, so a clone cannot publish them. \
+             If they are public, add them:\n    git add --force -- {}",
+            ignored.join(" ")
+        )
+    }))
 }
 
 /// Returns a path as a word that neither a shell nor git takes for a pattern.

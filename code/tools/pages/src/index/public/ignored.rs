@@ -10,11 +10,21 @@ use std::{env, fs, io, process};
 use anyhow::{Result, bail, ensure};
 
 use super::git::{self, Place};
-use super::held_back::without_our_rules;
+use super::rules::without_our_rules;
 use crate::paths::{composed, with_slashes};
 
-/// The beginnings of the notebook's own rules, which name only what its commands write.
-const SHIPPED: [&str; 4] = ["/code/", "/book/", "/src/bundles/", "__pycache__/"];
+/// The notebook's own rules for `src/`, which name only what editors and tools write.
+const SHIPPED: [&str; 7] = [
+    "/src/**/.*",
+    "/src/**/*~",
+    "/src/**/\\#*\\#",
+    "/src/**/node_modules/",
+    "/src/**/target/",
+    "/src/bundles/",
+    "__pycache__/",
+];
+/// The beginnings of the lines that cannot make git ignore a file below `src/`.
+const HARMLESS: [&str; 5] = ["#", "!", "/.staged/", "/book/", "/code/"];
 
 /// The ignored files below a folder.
 pub(super) struct Ignored {
@@ -93,12 +103,12 @@ fn refuse_rules(tree: &Path, file: &Path) -> Result<()> {
         .flat_map(|git| [git.join("info/exclude"), git.with_file_name(".gitignore")]);
     for rules in in_folders.chain(of_repository) {
         let text = if rules.exists() { shell::read_text(&rules)? } else { String::new() };
-        // An import's rules only repeat its record, which a build reads by itself.
+        // Our own rules only repeat what a build finds by itself.
         let text = without_our_rules(&text);
         let is_own = |line: &str| {
             !line.trim().is_empty()
-                && !line.starts_with('#')
-                && !SHIPPED.iter().any(|it| line.starts_with(it))
+                && !SHIPPED.contains(&line.trim())
+                && !HARMLESS.iter().any(|start| line.starts_with(start))
         };
         ensure!(
             !text.lines().any(is_own),
@@ -114,6 +124,12 @@ mod tests {
     use notes::fixture::Fixture;
 
     use super::*;
+
+    #[test]
+    fn the_notebook_s_own_rules_need_no_git() {
+        let fixture = Fixture::new(&[(".gitignore", include_str!("../../../../../../.gitignore"))]);
+        refuse_rules(fixture.project().root(), Path::new("src/a.md")).unwrap();
+    }
 
     #[test]
     fn without_git_the_rules_of_a_repository_stop_the_build_too() {

@@ -1,4 +1,5 @@
-//! The files that are private because of their names: backups, dot-files, and what an import has held back or git ignores.
+//! The pages and files that are private because of their paths: other versions, dot-files, and what an
+//! import has held back or git ignores.
 
 use std::path::{Path, PathBuf};
 
@@ -8,30 +9,16 @@ use notes::conventions::is_other_version;
 use super::Reason;
 use super::held_back::HeldBack;
 use super::ignored::Ignored;
-
-/// The endings of backups, whatever they are backups of.
-const BACKUPS: [&str; 11] =
-    ["~", "#", ".backup", ".bak", ".old", ".orig", ".rej", ".save", ".swo", ".swp", ".tmp"];
-
-/// The files and folders that web hosts read, although no page uses them.
-const FOR_HOSTS: [&str; 8] = [
-    ".domains",
-    ".htaccess",
-    ".nojekyll",
-    ".well-known",
-    "CNAME",
-    "_headers",
-    "_redirects",
-    "robots.txt",
-];
+use super::marked;
+use super::rules::Paths;
 
 /// The rules for the files below a folder.
 pub struct Names {
     root: PathBuf,
     ignored: Ignored,
-    /// The stored record, once it has been read.
-    stored: Option<HeldBack>,
-    /// The record that counts in its place, while an import decides anew.
+    /// The stored records, once they have been read: what is held back, and what is marked.
+    stored: Option<(HeldBack, Paths)>,
+    /// The record that counts in place of the stored one, while an import decides anew.
     next: Option<HeldBack>,
 }
 
@@ -46,53 +33,30 @@ impl Names {
         Self { next: Some(record), ..Self::new(root) }
     }
 
-    /// Returns why the file with this path from that folder is private, if its name makes it so.
+    /// Returns why the file with this path from that folder is private, if its path makes it so.
     pub fn reason(&mut self, name: &str) -> Result<Option<Reason>> {
-        let lower = name.to_lowercase();
-        // Word leaves the former beside an open document, and Windows keeps small copies of a folder's pictures in the latter.
-        let is_leftover =
-            lower.rsplit('/').next().is_some_and(|it| it.starts_with("~$") || it == "thumbs.db");
-        Ok(
-            if is_leftover
-                || is_other_version(name)
-                || BACKUPS.iter().any(|ending| lower.ends_with(ending))
-            {
-                Some(Reason::Backup)
-            } else if name.split('/').any(is_dot_name) {
-                Some(Reason::Dot)
-            } else if is_for_hosts(name) {
-                None
-            } else {
-                self.reason_in_rules(name)?
-            },
-        )
+        if is_other_version(name) {
+            return Ok(Some(Reason::Backup));
+        } else if name.split('/').any(|part| part.starts_with('.')) {
+            return Ok(Some(Reason::Dot));
+        }
+        let (held_back, marked) = match &mut self.stored {
+            Some(stored) => stored,
+            unread => unread.insert((HeldBack::read(&self.root)?, marked::read(&self.root))),
+        };
+        let is_in = |paths: &Paths| {
+            name.strip_prefix("src/").is_some_and(|file| paths.entry_for(file).is_some())
+        };
+        if is_in(&self.next.as_ref().unwrap_or(held_back).paths) {
+            return Ok(Some(Reason::HeldBack));
+        }
+        // Our own rules for git follow from a decision, so they must not be its reason.
+        let is_by_our_rules = is_in(&held_back.paths) || is_in(marked);
+        Ok((!is_by_our_rules && self.ignored.has(name)?).then_some(Reason::Ignored))
     }
 
     /// Returns whether git ignores a file, whatever other reason it has to be private.
     pub fn is_ignored(&mut self, name: &str) -> Result<bool> {
         self.ignored.has(name)
     }
-
-    fn reason_in_rules(&mut self, name: &str) -> Result<Option<Reason>> {
-        let stored = match &mut self.stored {
-            Some(stored) => stored,
-            unread => unread.insert(HeldBack::read(&self.root)?),
-        };
-        let is_in = |record: &HeldBack| {
-            name.strip_prefix("src/").is_some_and(|file| record.entry_for(file).is_some())
-        };
-        if is_in(self.next.as_ref().unwrap_or(stored)) {
-            return Ok(Some(Reason::HeldBack));
-        }
-        // Git would still answer by the rules that the last import wrote.
-        Ok((!is_in(stored) && self.ignored.has(name)?).then_some(Reason::Ignored))
-    }
-}
-
-pub(super) fn is_dot_name(part: &str) -> bool {
-    part.starts_with('.') && !FOR_HOSTS.contains(&part)
-}
-
-pub(super) fn is_for_hosts(name: &str) -> bool {
-    name.split('/').any(|part| FOR_HOSTS.contains(&part))
 }

@@ -1,18 +1,35 @@
-//! The decisions by themselves. `tools/paper/tests/privacy.rs` searches built sites.
+//! The decisions by themselves. `tools/paper/tests/privacy` searches built sites.
 
 use std::process::Command;
 
 use notes::fixture::Fixture;
 
 use super::*;
+use crate::index::withheld::Withheld;
 
 const PRIVATE: &str = "---\npublish: false\n---\n";
 
-fn files(notebook: &[(&str, &str)], solutions: bool) -> Files {
+/// Returns the files that git must not get.
+fn private(notebook: &[(&str, &str)]) -> Vec<String> {
     let fixture = Fixture::new(notebook);
-    let publication = Publication::of(fixture.project()).unwrap();
-    let outline = Outline::read(&publication.project, solutions).unwrap();
-    Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false).unwrap()
+    let files = Files::of_owner(fixture.project(), &mut Names::new(fixture.project().root()));
+    files.unwrap().private.into_iter().collect()
+}
+
+/// Returns the files that a site gets for the page `a.md`, and for the paths that book.toml has `named`.
+fn published(notebook: &[(&str, &str)], named: &[&str], solutions: bool) -> Result<Vec<String>> {
+    let fixture = Fixture::new(notebook);
+    let outline = Outline::read(fixture.project(), solutions)?;
+    let withheld = Withheld::of_all(outline.pages.values().map(|facts| &facts.withheld));
+    let page = outline.reader.shown("a.md", None)?.0;
+    let used = uses::of_finished(&outline.reader, &page, &page)?.0;
+    let named: Vec<_> = named.iter().map(|&name| name.into()).collect();
+    Ok(site::copies(fixture.project(), &used, &named, &withheld)?.into_keys().collect())
+}
+
+/// Returns a notebook with this page, and with an empty file for each of the `others`.
+fn with_page<'a>(page: &'a str, others: &'a str) -> Vec<(&'a str, &'a str)> {
+    others.split(' ').map(|file| (file, "")).chain([("src/a.md", page)]).collect()
 }
 
 fn git(fixture: &Fixture, arguments: &[&str]) {
@@ -22,39 +39,70 @@ fn git(fixture: &Fixture, arguments: &[&str]) {
 }
 
 #[test]
-fn the_course_has_no_unused_file() {
-    let project = Project::find().unwrap();
-    let publication = Publication::of(&project).unwrap();
-    let outline = publication.outline(true).unwrap();
-    let files =
-        crate::output::left_out::files(&outline, &outline.zoo_and_withheld().unwrap().1).unwrap();
-    assert_eq!(files.unused, [""; 0], "`is_shipped` must know these");
-}
-
-#[test]
-fn a_copy_of_a_page_is_withheld_if_it_has_a_hidden_solution() {
-    let page = "# A\n\n<details class=\"solution\">\n\nsecret\n\n</details>\n";
-    let notebook = [
-        ("src/a.md", page),
-        ("src/a - Copy.txt", page),
-        ("src/notes.txt", "no solution here"),
-        ("src/z.txt", "> [!tip]- Answer\n> 42\n"),
-    ];
+#[ignore = "needs git"]
+fn the_list_of_scripts_has_those_that_git_tracks() {
+    let src = Project::find().unwrap().src();
+    let asked = ["ls-files", "-z", "edit", "lab", "python", "review", "search", "preview.png"];
+    let mut tracked = git::paths(&src, git::run(&src, &asked)).unwrap();
+    tracked.retain(|file| !file.ends_with(".md"));
     assert_eq!(
-        files(&notebook, false).private.keys().collect::<Vec<_>>(),
-        ["a - Copy.txt", "z.txt"]
+        site::scripts().map(String::from).collect::<BTreeSet<_>>(),
+        tracked,
+        "see scripts.txt"
     );
-    assert_eq!(files(&notebook, true).unused.len(), 3);
 }
 
 #[test]
-fn of_two_files_with_one_name_only_the_one_that_a_private_page_links_to_is_withheld() {
-    let page = format!("{PRIVATE}![](b/scan.png), and see my own.pdf");
-    let mut notebook = vec![("src/a.md", &*page)];
-    notebook.extend(
-        ["src/b/scan.png", "src/c/scan.png", "src/my own.pdf", "src/own.pdf"].map(|it| (it, "")),
+fn a_site_gets_what_the_visible_text_links_to_shows_or_runs() {
+    let page = "![](p.png) [d](demo) <video poster='v.jpg'></video> [e](https://example.org/no.png) [b](b.html)\n\n\
+        %%![](no.png)%% <!-- ![](no.png) --> `![](no.png)` no.png\n\n\
+        {{#include all.txt}}\n\n{{#include part.txt:1}}\n\n{{#run main.py < no.txt}}\n";
+    let others = "src/p.png src/v.jpg src/no.png src/no.txt src/no.csv src/net.py src/demo/no.png \
+        src/demo/font.woff src/demo/more.css src/b.md src/b.html src/lab/no.js src/lab/lab.js";
+    let mut notebook = with_page(page, others);
+    notebook.extend([
+        ("src/all.txt", "one\n"),
+        ("src/part.txt", "one\ntwo\n"),
+        ("src/main.py", "import net\nopen('no.csv')"),
+        ("src/demo/index.html", "<link href='a.css'>"),
+        ("src/demo/a.css", "@import 'more.css'; a { src: url(\"font.woff\") }"),
+    ]);
+    assert_eq!(
+        published(&notebook, &[], true).unwrap().join(" "),
+        "all.txt demo/a.css demo/font.woff demo/index.html demo/more.css lab/lab.js main.py net.py p.png v.jpg"
     );
-    assert_eq!(files(&notebook, true).unused, ["c/scan.png", "own.pdf"]);
+}
+
+#[test]
+fn book_toml_can_name_files_and_folders_but_nothing_outside() {
+    let notebook =
+        with_page("", "src/CNAME src/.well-known/a src/fonts/a.woff src/fonts/.env src/b.csv");
+    let named = published(&notebook, &["CNAME", ".well-known", "./fonts/"], true).unwrap();
+    assert_eq!(named, [".well-known/a", "CNAME", "fonts/a.woff"]);
+    for wrong in ["gone", ".", "../code", "a.md", "src/CNAME"] {
+        let error = published(&notebook, &[wrong], true).unwrap_err().to_string();
+        assert!(error.contains(&format!("names \"{wrong}\"")), "{error}");
+    }
+}
+
+#[test]
+fn a_linked_copy_of_a_page_stops_a_build_that_hides_its_solution() {
+    for solution in
+        ["<details class=\"solution\">\n\nsecret\n\n</details>\n", "> [!tip]- Answer\n> 42\n"]
+    {
+        let notebook = [("src/a.md", "[Copy](copy.txt)"), ("src/copy.txt", solution)];
+        assert_eq!(published(&notebook, &[], true).unwrap(), ["copy.txt"]);
+        let error = published(&notebook, &[], false).unwrap_err().to_string();
+        assert!(error.contains("links to src/copy.txt"), "{error}");
+    }
+}
+
+#[test]
+fn of_two_files_with_one_name_only_the_one_that_a_private_page_links_to_is_private() {
+    let page = format!("{PRIVATE}![](b/scan.png), and see my own.pdf");
+    let mut notebook = with_page(&page, "src/b/scan.png src/c/scan.png src/own.pdf");
+    notebook.push(("src/my own.pdf", ""));
+    assert_eq!(private(&notebook), ["b/scan.png", "my own.pdf"]);
 }
 
 #[test]
@@ -76,6 +124,7 @@ fn a_doubt_stops_the_build_with_its_file_and_line() {
         ("src/a.md", "[a](b \"%%c%%\")", "src/a.md:1: this `%%` is in the title"),
         ("src/a.md", "%% a `b %% c` d %%", "src/a.md:1: it is unclear whether"),
         ("src/a.md", "don`t %%a%% won`t", "src/a.md:1: this `%%` is in code"),
+        ("src/a.md", "\na <!-- b\n\nc -->", "src/a.md:2: an empty line ends"),
         ("src/a.md", "# a%%.md%%", "src/SUMMARY.md:1: this title"),
         ("src/SUMMARY.md", "\n%%\n- [B](b.md)\n%%\n", "src/SUMMARY.md:2: "),
     ] {
@@ -120,17 +169,6 @@ fn git_decides_what_is_ignored() {
 }
 
 #[test]
-fn what_only_an_unselected_page_uses_is_withheld() {
-    let notebook = [
-        ("src/v/a.md", "---\npublish: true\n---\n"),
-        ("src/v/b.md", "![](scan.png)"),
-        ("src/v/scan.png", ""),
-        ("src/SUMMARY.md", "- [A](v/a.md)\n"),
-    ];
-    assert_eq!(files(&notebook, true).private, [("v/scan.png".into(), Reason::PrivateUse)].into());
-}
-
-#[test]
 #[ignore = "needs git"]
 fn cloned_notes_have_only_their_own_rules() {
     let fixture = Fixture::new(&[
@@ -145,42 +183,47 @@ fn cloned_notes_have_only_their_own_rules() {
     assert_eq!(reasons, [None, Some(Reason::Ignored)]);
 }
 
-#[test]
-fn an_imported_attachment_goes_when_no_page_uses_it() {
-    let record = r#"{"../v": {"old.png": "", "used.png": ""}}"#;
-    let mut notebook = vec![("own/imports.json", record), ("src/v/a.md", "![](used.png)")];
-    notebook.extend(["src/v/old.png", "src/v/used.png", "src/v/added.png"].map(|it| (it, "")));
-    assert_eq!(files(&notebook, true).private, [("v/old.png".into(), Reason::Unneeded)].into());
+/// Returns the names of the files that `git add --all` would stage in `src/`.
+fn offered(fixture: &Fixture) -> String {
+    let commit = Commit::of(&fixture.project().src()).unwrap().unwrap();
+    commit.files().cloned().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
-fn files_follow_their_pages_and_folders() {
-    let mut notebook = vec![
-        ("src/SUMMARY.md", "- [A](v/a.md)\n"),
-        ("src/v/a.md", "![](both.png) ![](node_modules/used/logo.png)"),
-        ("src/v/unlisted.md", "![](both.png) ![](draft.png)"),
-        ("src/v/home/visa.md", PRIVATE),
-    ];
-    let others = [
-        "src/v/both.png",
-        "src/v/draft.png",
-        "src/v/home/scans/letter.txt",
-        "src/v/node_modules/used/index.js",
-        "src/v/node_modules/used/logo.png",
-        "src/v/slides.pdf",
-        "src/v/venv/lib/site.py",
-        "src/v/venv/pyvenv.cfg",
-    ];
-    notebook.extend(others.map(|file| (file, "")));
-    let files = files(&notebook, true);
-    let private = [
-        ("v/draft.png", Reason::UnlistedUse),
-        ("v/home/scans/letter.txt", Reason::PrivateFolder),
-        ("v/node_modules/used/index.js", Reason::Tool),
-        ("v/venv", Reason::Tool),
-    ];
-    assert_eq!(files.private, private.map(|(file, why)| (file.into(), why)).into());
-    assert_eq!(files.unused, ["v/slides.pdf"]);
+#[ignore = "needs git"]
+fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
+    let diary = format!("{PRIVATE}![](both.png) ![](scan.png)");
+    let others = "src/both.png src/scan.png src/diary.pdf src/home/letter.txt src/slides.pdf \
+        src/env/pyvenv.cfg src/tool/target/a.d src/.env src/.obsidian/a.json src/a.md~";
+    let mut notebook = with_page("![](both.png) [[diary]] [d](diary.md)", others);
+    notebook.extend([
+        (".gitignore", include_str!("../../../../../../.gitignore")),
+        ("src/SUMMARY.md", "- [A](a.md)\n- [Diary](diary.md)\n"),
+        ("src/diary.md", &diary),
+        ("src/home/visa.md", PRIVATE),
+    ]);
+    let fixture = Fixture::new(&notebook);
+    let (project, page) = (fixture.project(), fixture.project().src().join("diary.md"));
+    marked::keep_from_git(project).unwrap();
+    git(&fixture, &["init", "--quiet"]);
+    assert_eq!(offered(&fixture), "SUMMARY.md a.md both.png slides.pdf");
+
+    fs::remove_file(&page).unwrap();
+    marked::keep_from_git(project).unwrap();
+    let outline = Outline::read(project, true).unwrap();
+    let (shown, warnings) = outline.reader.shown("a.md", None).unwrap();
+    assert!(outline.pages.len() == 1 && warnings.is_empty(), "{}: {warnings:?}", shown.text());
+
+    fs::write(&page, &diary).unwrap();
+    marked::keep_from_git(project).unwrap();
+    fs::write(&page, "![](scan.png)").unwrap();
+    assert_eq!(Publication::of(project).unwrap().private, [].into(), "our own rule hides no page");
+    marked::keep_from_git(project).unwrap();
+    assert_eq!(
+        offered(&fixture),
+        "SUMMARY.md a.md both.png diary.md diary.pdf scan.png slides.pdf"
+    );
+    assert!(!project.root().join(front::course::KEPT_FROM_GIT).exists());
 }
 
 #[test]
@@ -204,23 +247,18 @@ fn an_ignored_file_is_found_however_its_accents_are_saved() {
 }
 
 #[test]
-#[cfg(unix)]
 #[ignore = "needs git"]
-fn a_build_names_an_ignored_link_and_a_private_page_that_git_tracks() {
-    let notebook = [(".gitignore", "/src/link"), ("home/a.pdf", ""), ("src/marks.md", PRIVATE)];
-    let fixture = Fixture::new(&notebook);
+fn a_private_page_that_git_tracks_and_a_published_file_that_it_ignores_are_named() {
+    let fixture =
+        Fixture::new(&[(".gitignore", "*.pdf"), ("src/a.pdf", ""), ("src/marks.md", PRIVATE)]);
     let project = fixture.project();
-    std::os::unix::fs::symlink("../home", project.src().join("link")).unwrap();
     git(&fixture, &["init", "--quiet"]);
     git(&fixture, &["add", "src/marks.md"]);
-    let publication = Publication::of(project).unwrap();
-    let outline = Outline::read(&publication.project, true).unwrap();
-    let files = Files::of(&outline, &crate::index::withheld::Withheld::default(), &|_| false);
-    fs::create_dir_all(project.target()).unwrap();
-    let report = crate::output::left_out::report(&publication, &files.unwrap()).unwrap();
-    for said in ["leads to them: src/link\n", "git rm -r --cached --force -- src/marks.md\n"] {
-        assert!(report.contains(said), "{report}");
-    }
+    marked::keep_from_git(project).unwrap();
+    let tracked = exposed::warnings(project).unwrap().concat();
+    assert!(tracked.ends_with("git rm -r --cached --force -- src/marks.md"), "{tracked}");
+    let ignored = exposed::of_ignored(project, &["a.pdf".into(), "b.png".into()]).unwrap().unwrap();
+    assert!(ignored.ends_with("git add --force -- src/a.pdf"), "{ignored}");
 }
 
 #[test]

@@ -1,23 +1,27 @@
 //! The files that a page uses. All are named from the root of the notebook.
 //!
-//! A public use can publish a file, so it must be certain. For a private use, it is enough that the file's name is mentioned. But
+//! A public use publishes a file, so it must be certain. For a private use, it is enough that the file's name is mentioned. But
 //! many exercises have a `main.py`, so their code is held back only by a name that leads to it.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, bail};
 use front::course::markdown::decoded;
 use front::project::Project;
-use notes::dialects::visible;
+use notes::dialects::{Comments, FrontMatter, visible, without_html_comments};
 use notes::document::Document;
 use notes::html::{self, Token};
 use notes::page::Page;
+use notes::problem::Problem;
 use snippets::editable::{Program, editors};
 
+use super::site::Used;
 use crate::cache::kept;
 use crate::index::exercises::{Run, Sources, is_source};
 use crate::paths::{beside, file_at, text_in};
-use crate::read::{Vault, dialects};
+use crate::read::solutions::Solutions;
+use crate::read::{Reader, Vault, dialects};
 
 /// The attributes that name files.
 const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
@@ -26,50 +30,99 @@ const WITH_LINKS: [&str; 4] = [".css", ".htm", ".html", ".svg"];
 /// The greatest length of a file's name, in characters.
 const LONGEST_NAME: usize = 255;
 
-/// The files that some pages use.
+/// The endings of the files that may be pages under another name.
+const LIKE_PAGES: [&str; 6] = [".canvas", ".htm", ".html", ".markdown", ".md", ".txt"];
+
+/// Returns the files that a site needs for a page, and warnings about those that it cannot get.
+/// `page` is the page before the steps, and `finished` is what mdBook renders.
+pub(crate) fn of_finished(
+    reader: &Reader<'_>,
+    page: &Document,
+    finished: &Document,
+) -> Result<(Used, Vec<Problem>)> {
+    let vault = &reader.vault;
+    let mut used = Used { linked: loaded(vault, finished), read: programs(vault, page) };
+    let shown: BTreeSet<_> = page.text().lines().map(str::trim).chain([""]).collect();
+    for file in page.includes().into_iter().flat_map(|includes| &includes.read) {
+        let text = || text_in(&vault.cache.project().root().join(file)).unwrap_or_default();
+        if file.starts_with("src/") && text().lines().all(|line| shown.contains(line.trim())) {
+            used.read.insert(file.clone());
+        }
+    }
+    let mut warnings = Vec::new();
+    for file in used.linked.clone() {
+        if let Some(why) = unfit(reader, page, &file)? {
+            used.linked.remove(&file);
+            warnings
+                .push(Problem::new(page.name(), format!("the site lacks {file}, because {why}")));
+        }
+    }
+    Ok((used, warnings))
+}
+
+/// Recognises a page under another name, such as `notes.markdown`, which would be copied with all
+/// that is private in it. Fails if it has a solution that is to be hidden.
+fn unfit(reader: &Reader<'_>, page: &Document, file: &str) -> Result<Option<&'static str>> {
+    let (lower, vault) = (file.to_lowercase(), &reader.vault);
+    let is_like_a_page = LIKE_PAGES.iter().any(|ending| lower.ends_with(ending));
+    if file.ends_with(".md") || !is_like_a_page && !lower.contains(".md.") {
+        return Ok(None);
+    }
+    vault.cache.depend_on(&[file]);
+    let Some(text) = text_in(&vault.cache.project().root().join(file)) else { return Ok(None) };
+    let document = Document::of(&text);
+    let has_solution = || !Solutions::find(vault, &document).is_ok_and(|all| all.folds.is_empty());
+    if !reader.shows_solutions && has_solution() {
+        let what = format!("this page links to {file}, in which a solution cannot be hidden");
+        bail!(Problem::new(page.name(), what));
+    }
+    let is_markdown = lower.contains(".md") || lower.ends_with(".markdown");
+    let has_comments = || {
+        !Comments::of(&document).closed.is_empty()
+            || without_html_comments(&document).text() != text
+    };
+    Ok(if FrontMatter::of(&text).is_private().unwrap_or(is_markdown) {
+        Some("its front matter keeps it private")
+    } else if is_markdown && has_comments() || lower.ends_with(".canvas") && text.contains("%%") {
+        Some("comments can be removed only from pages")
+    } else {
+        None
+    })
+}
+
+/// The files that some pages use, for the decision on what git gets.
 #[derive(Default)]
 pub(super) struct Uses {
-    /// Those that readers get: the pictures, the targets of links, and the files that are included in full.
+    /// Those that the public text needs.
     pub(super) public: BTreeSet<String>,
-    /// Those that a build reads for the public text.
-    pub(super) read: BTreeSet<String>,
     /// Those that the remaining text uses.
     pub(super) private: BTreeSet<String>,
     /// The source files elsewhere that have a name which the remaining text mentions.
     pub(super) namesakes: BTreeSet<String>,
 }
 
-kept!(Uses { public, read, private, namesakes });
+kept!(Uses { public, private, namesakes });
 
 impl Uses {
     /// Returns the uses of a page, given the `whole` of it and the part that is `published`.
     pub(super) fn of(vault: &Vault<'_>, whole: &Document, published: &Document) -> Self {
-        let mut uses = Self {
-            public: linked(vault, published),
-            read: programs(vault, published),
-            ..Self::default()
-        };
+        let public = &linked(vault, published) | &programs(vault, published);
+        let mut uses = Self { public, ..Self::default() };
         let shown: BTreeSet<_> = published.text().lines().map(str::trim).collect();
-        let is_shown = |line: &str| line.trim().is_empty() || shown.contains(line.trim());
         let mut hidden = String::new();
         for (number, line) in (1..).zip(whole.text().lines()).filter(|it| !it.1.trim().is_empty()) {
             let file = whole.origin(whole.line(number).start).file.to_owned();
-            if is_shown(line) {
-                uses.read.insert(file);
+            if shown.contains(line.trim()) {
+                uses.public.insert(file);
             } else {
                 uses.private.insert(file);
                 // Line by line, because a comment's marks may have disturbed the Markdown around them.
                 hidden.extend([line.trim(), "\n\n"]);
             }
         }
-        let root = vault.cache.project().root();
-        let is_shown_in_full =
-            |file: &&String| text_in(&root.join(file)).is_some_and(|it| it.lines().all(is_shown));
-        uses.public.extend(uses.read.iter().filter(is_shown_in_full).cloned());
         if !hidden.is_empty() {
-            let mut certain = linked(vault, whole);
+            let mut certain = &linked(vault, whole) | &programs(vault, whole);
             certain.extend(linked(vault, &Document::new(whole.name(), &hidden)));
-            certain.extend(programs(vault, whole).difference(&uses.read).cloned());
             for file in mentioned(vault, &hidden, &certain) {
                 let is_meant = !is_source(file.as_ref()) || leads_to(whole.name(), &hidden, &file);
                 if is_meant { &mut uses.private } else { &mut uses.namesakes }.insert(file);
@@ -79,14 +132,8 @@ impl Uses {
         uses
     }
 
-    /// Forgets the uses of the public text.
-    pub(super) fn only_private(self) -> Self {
-        Self { private: self.private, namesakes: self.namesakes, ..Self::default() }
-    }
-
     pub(super) fn add(&mut self, more: Self) {
         self.public.extend(more.public);
-        self.read.extend(more.read);
         self.private.extend(more.private);
         self.namesakes.extend(more.namesakes);
     }
@@ -106,7 +153,7 @@ pub fn attachments(project: &Project, pages: &[String]) -> Result<BTreeSet<Strin
 
 fn shown(project: &Project, page: &str) -> Result<Document> {
     let mut page = Page::read(project, &project.src().join(page))?;
-    page.text = visible(&page.document()).text().to_owned();
+    page.text = without_html_comments(&visible(&page.document())).text().to_owned();
     Ok(visible(&page.with_includes(project)))
 }
 
@@ -117,26 +164,47 @@ fn sources(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
     files
 }
 
-/// Returns the files that a page in its author's dialect links to or embeds, and those that these load in turn.
+/// Like [`loaded`], but for a page in its author's dialect.
 fn linked(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
-    let page = page.edited(&dialects::edits(vault, page));
+    loaded(vault, &page.edited(&dialects::edits(vault, page)))
+}
+
+/// Returns the files that a page links to or embeds, and those that these load in turn.
+fn loaded(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
     let mut addresses: Vec<_> = page.links().into_iter().map(|link| link.target).collect();
     addresses.extend(page.tags().iter().flat_map(|(tag, _)| addresses_in(tag)));
     let styles = page.elements("style").into_iter().filter_map(|style| style.inner());
     addresses.extend(styles.flat_map(|css| urls_in(&page.text()[css])));
-    let mut due: Vec<_> = addresses.iter().map(|it| file_at(page.name(), it)).collect();
+    let mut due: Vec<_> = files_at(page.name(), addresses).collect();
     let mut files = BTreeSet::new();
     while let Some(file) = due.pop() {
+        // A server answers a request for a folder with its index.
+        if Path::new(&file).extension().is_none() {
+            due.push(format!("{file}/index.html"));
+        }
         if files.insert(file.clone()) && WITH_LINKS.iter().any(|ending| file.ends_with(ending)) {
             vault.cache.depend_on(&[&file]);
             let text = text_in(&vault.cache.project().root().join(&file)).unwrap_or_default();
             let tags = html::in_html(&text);
             let addresses =
                 tags.iter().flat_map(|(tag, _)| addresses_in(tag)).chain(urls_in(&text));
-            due.extend(addresses.map(|it| file_at(&file, &it)));
+            due.extend(files_at(&file, addresses));
         }
     }
     files
+}
+
+/// Returns the files below `src/` to which the addresses in a file lead.
+fn files_at(
+    from: &str,
+    addresses: impl IntoIterator<Item = String>,
+) -> impl Iterator<Item = String> {
+    let is_local = |address: &String| {
+        let first = address.split(['/', '#', '?']).next().unwrap_or_default();
+        !address.starts_with(['#', '?']) && !address.starts_with("//") && !first.contains(':')
+    };
+    let files = addresses.into_iter().filter(is_local).map(|address| file_at(from, &address));
+    files.filter(|file| file.starts_with("src/"))
 }
 
 /// Returns the addresses in a tag's attributes.
@@ -153,7 +221,8 @@ pub(crate) fn addresses_in(tag: &Token) -> Vec<String> {
 
 fn urls_in(css: &str) -> Vec<String> {
     let urls = css.split("url(").skip(1).filter_map(|rest| rest.split_once(')'));
-    urls.map(|(url, _)| url.trim_matches([' ', '"', '\'']).to_owned()).collect()
+    let imports = css.split("@import").skip(1).filter_map(|rest| rest.split_once(';'));
+    urls.chain(imports).map(|(url, _)| url.trim_matches([' ', '"', '\'']).to_owned()).collect()
 }
 
 /// Returns the files that these pages below `src/` include, and those of their programs.
@@ -177,7 +246,7 @@ fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
         }
         // Any new file in the folder may belong to it.
         vault.cache.keep_nothing();
-        // Readers see nothing of a program's data, so these get no further than other files that no page uses.
+        // Readers see nothing of a program's data, so a site does not get them.
         let code = run.iter().flat_map(|run| Sources::new(&vault.cache).of_run(run).code);
         files.extend(code.map(|file| project.name_of(&file)));
     }

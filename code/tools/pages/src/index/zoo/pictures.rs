@@ -1,7 +1,6 @@
 //! The files of the riddles' pictures.
 //!
-//! Most are in `src/zoo/runs`. mdBook publishes everything there, so those of mutants that give a solution away are
-//! stored with the golden files, and are copied below `src/` only while their riddles are shown.
+//! Most are in `src/zoo/runs`. Those of mutants that give a solution away are stored with the golden files.
 
 use std::fs;
 
@@ -22,7 +21,7 @@ pub(crate) fn of(project: &Project, mutant: &str) -> (String, String) {
     }
 }
 
-/// Returns the path in `src/bundles` and the text of a mutant's picture, if it is a stored one.
+/// Returns the path in the site's folder `bundles` and the text of a mutant's picture, if it is a stored one.
 pub(crate) fn copy(project: &Project, mutant: &str) -> Option<(String, String)> {
     let picture = fs::read_to_string(project.root().join(format!("{STORED}/{mutant}.svg")));
     Some((format!("zoo/{mutant}.svg"), picture.ok()?))

@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::Result;
 use serde_json::Value;
 
-use super::{each_chapter, page_of};
+use super::book::{each_chapter, page_of};
 
 /// The key of `[preprocessor.notebook]` with the pages to prepare, if not all.
 pub const ONLY: &str = "only";

@@ -30,7 +30,7 @@ fn notebook(text: &str) -> Fixture {
 fn translated(text: &str) -> (String, Vec<Problem>) {
     let fixture = notebook(text);
     let (page, problems) =
-        Reader::new(Cache::none(fixture.project()), true).shown("n/a.md", text).unwrap();
+        Reader::new(Cache::none(fixture.project()), true).shown("n/a.md", Some(text)).unwrap();
     (page.text().to_owned(), problems)
 }
 
@@ -314,7 +314,8 @@ fn a_link_finds_a_file_whose_accents_are_saved_as_on_macos() {
     let text = "[[Übung]] [a](Übung.md) ![](é.png) [b](é.pdf) [[é.pdf#page=2|c]]";
     let files = ["src/a.md", "src/U\u{308}bung.md", "src/e\u{301}.png", "src/e\u{301}.pdf"];
     let fixture = Fixture::new(&files.map(|file| (file, text)));
-    let (page, _) = Reader::new(Cache::none(fixture.project()), true).shown("a.md", text).unwrap();
+    let (page, _) =
+        Reader::new(Cache::none(fixture.project()), true).shown("a.md", Some(text)).unwrap();
     assert_eq!(
         page.text(),
         "[Übung](U%CC%88bung.md) [a](U%CC%88bung.md) ![](e%CC%81.png) [b](e%CC%81.pdf) [c](e%CC%81.pdf#page=2)"

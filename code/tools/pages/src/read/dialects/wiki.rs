@@ -134,9 +134,8 @@ fn link(
     }
     let is_page = extension(file) == "md";
     if file.is_empty() || (is_page && !vault.lists(&beside("", file))) {
-        if !vault.is_private(file)
-            && (!file.is_empty() || is_picture(name) || !vault.may_lack(page))
-        {
+        let may_be_private = || vault.may_lack(page) || vault.is_absent(name);
+        if !vault.is_private(file) && (!file.is_empty() || is_picture(name) || !may_be_private()) {
             warn(missing(vault, file));
         }
         // People link to notes that they have yet to write. But `[[1, 2]]` and `[[ -f a ]]` are no links.

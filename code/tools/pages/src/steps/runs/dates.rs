@@ -38,5 +38,5 @@ pub fn renew(project: &Project) {
         new.extend([&line, "\n"]);
     }
     let _ = fs::create_dir_all(record.with_file_name(""))
-        .and_then(|()| cache::replace(&record, new.as_bytes()));
+        .and_then(|()| front::files::replace(&record, &new));
 }

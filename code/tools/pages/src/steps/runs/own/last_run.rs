@@ -9,12 +9,10 @@ use std::path::Path;
 
 use front::project::{Project, is_folder_of_a_tool};
 use serde_json::{Value, json};
-use snippets::run_buttons::FOLDER;
 use walkdir::{DirEntry, WalkDir};
 use xxhash_rust::xxh64::xxh64;
 
 use super::{Output, OwnRun};
-use crate::cache;
 use crate::index::exercises::{Needs, is_source};
 
 /// The size in bytes above which a file's date stands for its content.
@@ -27,7 +25,7 @@ pub(super) struct Inputs(BTreeMap<String, String>);
 impl Inputs {
     /// Reads the program's folder, and the files elsewhere that it `needs`. An edit of the run's page does not count.
     pub(super) fn read(project: &Project, run: &OwnRun<'_>, needs: &Needs) -> Self {
-        let others = [project.root().join(run.page), project.src().join(FOLDER), project.target()];
+        let others = [project.root().join(run.page), project.target()];
         let counts = |entry: &DirEntry| {
             let is_of_a_tool = entry.file_type().is_dir() && is_folder_of_a_tool(entry.path());
             let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
@@ -108,6 +106,6 @@ impl LastRun {
         let record =
             json!({ "inputs": self.inputs.0, "has_written": self.has_written, "output": output });
         // A run that cannot be recorded is repeated.
-        let _ = cache::replace(file, record.to_string().as_bytes());
+        let _ = front::files::replace(file, record.to_string());
     }
 }

@@ -1,0 +1,75 @@
+//! Keeps from git the pages whose front matter marks them as private, the files that go with them, and
+//! the folders of tools. Every build and test does this first. All paths are relative to `src/`.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context as _, Error, Result};
+use front::course::{KEPT_FROM_GIT, absent_pages, is_of_the_course, listed_pages};
+use front::files::update;
+use front::project::Project;
+
+use super::held_back::{HeldBack, write_private};
+use super::rules::{OF_BUILDS, Paths};
+use super::{Files, Inventory, Names, Publication, says_it_is_private, text_in};
+use crate::index::outline::Outline;
+
+/// The paths that git has been told to ignore, one in each line.
+const RECORD: &str = "own/private/marked.txt";
+
+/// Reads the record of the notebook with this root.
+pub(super) fn read(root: &Path) -> Paths {
+    text_in(&root.join(RECORD)).unwrap_or_default().lines().map(String::from).collect()
+}
+
+/// Brings git's rules up to date.
+pub fn keep_from_git(project: &Project) -> Result<()> {
+    let (old, held_back) = (read(project.root()), HeldBack::read(project.root())?);
+    let Inventory { mut pages, of_tools, .. } = Inventory::of(&project.src(), "");
+    pages.retain(|page| {
+        !is_of_the_course(&format!("src/{page}"))
+            && held_back.entry_for(page).is_none()
+            && text_in(&project.src().join(page)).is_some_and(|text| says_it_is_private(&text))
+    });
+    // A mistake in a public page may prevent the decision on the files, but must expose nothing.
+    let files = if pages.is_empty() { Ok(BTreeSet::new()) } else { private_files(project) };
+    let mut new: Paths = pages.iter().chain(&of_tools).cloned().collect();
+    new.extend(files.as_ref().unwrap_or(old.all()).iter().cloned());
+    if !new.all().is_empty() || !old.all().is_empty() {
+        // The record always covers our rules, or one of them would be taken for the owner's.
+        store(project, old.all().union(new.all()))?;
+        new.tell_git(project, OF_BUILDS)?;
+        store(project, new.all().iter())?;
+    }
+    note_listed(project, &pages)?;
+    files.map(drop)
+}
+
+fn private_files(project: &Project) -> Result<BTreeSet<String>> {
+    let mut names = Names::new(project.root());
+    let public = Publication::with(project, &mut names)?.project;
+    Ok(Files::of(&Outline::kept(&public, true)?, &mut names)?.private)
+}
+
+fn store<'a>(project: &Project, paths: impl Iterator<Item = &'a String>) -> Result<()> {
+    write_private(project, RECORD, &paths.flat_map(|path| [path, "\n"]).collect::<String>())
+}
+
+/// Tells clones which of the listed pages they lack because these are `private`.
+fn note_listed(project: &Project, private: &[String]) -> Result<()> {
+    let mut lacking = absent_pages(project);
+    let listed = listed_pages(project).map_err(Error::msg)?;
+    lacking.extend(listed.into_iter().filter(|page| private.contains(page)));
+    // An absent page counts as unlisted, so only the text shows whether its line is still there.
+    let summary = text_in(&project.src().join("SUMMARY.md")).unwrap_or_default();
+    let summary = front::course::markdown::decoded(&summary);
+    lacking.retain(|page| private.contains(page) || summary.contains(page));
+    let (file, lines) = (project.root().join(KEPT_FROM_GIT), lacking.iter());
+    match lines.flat_map(|page| [page, "\n"]).collect::<String>() {
+        text if !text.is_empty() => update(&file, text),
+        _ if file.exists() => fs::remove_file(file),
+        _ => Ok(()),
+    }
+    .context(KEPT_FROM_GIT)
+}

@@ -1,0 +1,124 @@
+//! The files that a site gets from `src/`, beside its pages. All paths are relative to that folder.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Result, bail};
+use front::project::{Project, clean};
+
+use super::{Inventory, Names};
+use crate::index::withheld::Withheld;
+use crate::paths::{PRIVATE_ATTACHMENTS, with_slashes};
+
+/// The key of `[preprocessor.notebook]` that names the files which no page uses.
+pub(crate) const ALSO_PUBLISH: &str = "also-publish";
+
+/// Our own scripts and labs. They load each other, so no page names them all.
+const SCRIPTS: &str = include_str!("scripts.txt");
+
+/// The files of a site, each with the file that is copied there.
+pub(crate) type Copies = BTreeMap<String, PathBuf>;
+
+/// The files that the visible text of some pages uses, from the root of the notebook. They need not exist.
+#[derive(Debug, Default)]
+pub(crate) struct Used {
+    /// Those that a browser loads: pictures, the targets of links, and what these load in turn.
+    pub(crate) linked: BTreeSet<String>,
+    /// The code that the pages run, and the files that they include in full.
+    pub(crate) read: BTreeSet<String>,
+}
+
+crate::cache::kept!(Used { linked, read });
+
+impl Used {
+    pub(crate) fn add(&mut self, more: Self) {
+        self.linked.extend(more.linked);
+        self.read.extend(more.read);
+    }
+}
+
+/// Returns those of the `used` files that a site can have. Only a preview, which has added pages, also
+/// gets their attachments.
+pub(crate) fn of_pages(project: &Project, used: &Used, withheld: &Withheld) -> Result<Copies> {
+    let mut folders = vec![project.src()];
+    folders.extend((!project.added().is_empty()).then(|| project.root().join(PRIVATE_ATTACHMENTS)));
+    let (secret, mut names) = (withheld.files(project), Names::new(project.root()));
+    let mut copies = Copies::new();
+    for name in used.linked.union(&used.read) {
+        let Some(file) = name.strip_prefix("src/") else { continue };
+        let mut places = folders.iter().map(|folder| folder.join(file));
+        let Some(original) = places.find(|place| place.is_file()) else { continue };
+        if stands_for_a_page(project, file) || secret.contains(file) {
+            continue;
+        }
+        // Readers need no copy of what a page has read, so any sign of privacy keeps that back.
+        if used.linked.contains(name) || names.reason(name)?.is_none() {
+            copies.insert(file.into(), original);
+        }
+    }
+    Ok(copies)
+}
+
+/// Returns whether a link to this file means a page that mdBook renders. A file of that name is an
+/// editor's export, which would replace the page, and may have its comments and solutions.
+fn stands_for_a_page(project: &Project, file: &str) -> bool {
+    let Some(stem) = file.strip_suffix(".html") else { return file.ends_with(".md") };
+    let page = project.src().join(format!("{stem}.md"));
+    page.is_file()
+        || page.ends_with("index.md") && page.with_file_name("README.md").is_file()
+        || ["index", "print"].contains(&stem)
+}
+
+/// Returns the files of a whole site, given those that its pages have `used`, and those that
+/// book.toml has `named`.
+pub(crate) fn copies(
+    project: &Project,
+    used: &Used,
+    named: &[String],
+    withheld: &Withheld,
+) -> Result<Copies> {
+    let mut others: Vec<_> = scripts().map(String::from).collect();
+    for name in named {
+        others.extend(files_named(project, name)?);
+    }
+    let (mut copies, secret) = (of_pages(project, used, withheld)?, withheld.files(project));
+    for file in others.into_iter().filter(|file| !secret.contains(&**file)) {
+        let original = project.src().join(&file);
+        copies.extend(original.is_file().then_some((file, original)));
+    }
+    Ok(copies)
+}
+
+pub(super) fn scripts() -> impl Iterator<Item = &'static str> {
+    SCRIPTS.lines()
+}
+
+/// Returns whether a file comes with the course: a script, or a picture of the zoo.
+pub(crate) fn is_shipped(file: &str) -> bool {
+    file.starts_with("zoo/runs/") || scripts().any(|script| script == file)
+}
+
+/// Returns the file that book.toml names, or the files of that folder that are not private.
+fn files_named(project: &Project, name: &str) -> Result<Vec<String>> {
+    let (src, start) = (project.src(), format!("book.toml: `{ALSO_PUBLISH}` names \"{name}\""));
+    let path = clean(&src.join(name.replace('\\', "/")));
+    let below = path.strip_prefix(&src).ok().filter(|below| *below != Path::new(""));
+    let Some(file) = below.filter(|_| path.exists()).map(with_slashes) else {
+        bail!("{start}, which is not a file or folder below src/: write its path from there");
+    };
+    if path.is_file() {
+        if file.ends_with(".md") {
+            bail!("{start}, but mdBook copies no Markdown: list the page in src/SUMMARY.md");
+        }
+        return Ok(vec![file]);
+    }
+    let (mut names, mut files) = (Names::new(project.root()), Vec::new());
+    // Git ignores every dot folder, such as `.well-known`, so its rules say nothing about one.
+    let is_folder_ignored = names.is_ignored(&format!("src/{file}"))?;
+    for inner in Inventory::of(&src, &file).files {
+        if is_folder_ignored || !names.is_ignored(&format!("src/{inner}"))? {
+            files.push(inner);
+        }
+    }
+    Ok(files)
+}
