@@ -33,6 +33,9 @@ jobs:
           fetch-depth: 0
       - run: rustup toolchain install stable --profile minimal --component rustfmt --component clippy
       - run: rustup default stable
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       # `.ci/run` installs these only for root.
       - run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends poppler-utils valgrind webkit2gtk-driver xvfb xauth
       - uses: actions/cache@v5
@@ -91,6 +94,9 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup toolchain install stable --profile minimal
       - run: rustup default stable
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: .ci/run playground
 
   # The names of the graded projects, for the next job.
@@ -155,7 +161,7 @@ jobs:
         include:
           - { os: macos-latest, rust: stable }
           - { os: windows-latest, rust: stable }
-          - { os: ubuntu-latest, rust: "1.88" }
+          - { os: ubuntu-latest, rust: "1.100" }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 120
     steps:

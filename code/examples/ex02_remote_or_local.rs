@@ -134,7 +134,7 @@ fn look(takes: Time, script: Script) -> Result<Outcome, String> {
     world.request(A, Call { op, to: B, args: PaymentRequest::example() });
     world.run_until(50 * MILLIS).map_err(|error| error.to_string())?;
     let trace = view(&world.trace().text(), A);
-    let state = world.node(A).map(|state| format!("{state:#?}")).unwrap_or_default();
+    let state = world.node(A).map_or_default(|state| format!("{state:#?}"));
     let by_then = charged(&world);
     world.run().map_err(|error| error.to_string())?;
     Ok(Outcome { trace, state, charged: [by_then, charged(&world)] })

@@ -13,7 +13,7 @@ class RunComparison {
     #view;
     #original;
     #first;
-    #switch = button("Show the original's run", () => this.#showOriginal(this.#original.element.hidden));
+    #switch = button("Show the original's run", () => this.#showOriginal(Boolean(this.#original.element.hidden)));
 
     /** @param {RunView} view @param {RunView} original @param {SourceEdit} edit @param {{ isStandstill: boolean, goTo: (place: CodePlace) => void }} report */
     constructor(view, original, edit, { isStandstill, goTo }) {

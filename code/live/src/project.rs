@@ -124,7 +124,7 @@ fn with_room(own: &Scenario, choices: &[Choice]) -> Vec<Choice> {
 /// Creates a lab for a scenario that has none in the notebook.
 fn any(own: &Scenario) -> Lab {
     // The scenario's runs without faults are short.
-    let short = own.scenes().into_iter().next().map(|scene| scene.parameters).unwrap_or_default();
+    let short = own.scenes().into_iter().next().map_or_default(|scene| scene.parameters);
     let usual = |it: &Parameter| short.get(it.name).copied().unwrap_or(it.default);
     let parameters =
         own.parameters.iter().map(|it| (it.name, &*Vec::leak(values(it, usual(it))), usual(it)));

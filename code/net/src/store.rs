@@ -6,8 +6,7 @@ use crate::log::say;
 use crate::server::Options;
 use crate::watermark::{self, Watermark};
 use contract::layer::NodeId;
-use fs4::fs_std::FileExt;
-use std::fs::File;
+use std::fs::{File, TryLockError};
 use std::io;
 use std::path::Path;
 use std::time::Duration;
@@ -78,7 +77,11 @@ pub(crate) fn advice(me: NodeId) -> String {
 /// Returns whether a node runs in this folder, unless it is of a release that took no lock.
 pub(crate) fn is_in_use(folder: &Path) -> Option<bool> {
     let file = File::open(folder.join("lock")).ok()?;
-    FileExt::try_lock_exclusive(&file).ok().map(|is_free| !is_free)
+    match file.try_lock() {
+        Ok(()) => Some(false),
+        Err(TryLockError::WouldBlock) => Some(true),
+        Err(TryLockError::Error(_)) => None,
+    }
 }
 
 /// Returns the last start that the store in this folder records.
@@ -91,10 +94,11 @@ fn lock(folder: &Path) -> Result<File, String> {
     let cannot = |error| format!("cannot lock {}: {error}", folder.display());
     let file = File::create(folder.join("lock")).map_err(cannot)?;
     for _ in 0..LOCKING.0 {
-        if FileExt::try_lock_exclusive(&file).map_err(cannot)? {
-            return Ok(file);
+        match file.try_lock() {
+            Ok(()) => return Ok(file),
+            Err(TryLockError::WouldBlock) => std::thread::sleep(LOCKING.1),
+            Err(TryLockError::Error(error)) => return Err(cannot(error)),
         }
-        std::thread::sleep(LOCKING.1);
     }
     Err(format!(
         "a node runs in {} already: stop it first, or give each node a --dir of its own",

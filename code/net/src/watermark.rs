@@ -98,13 +98,13 @@ fn written(marks: &[Option<Mark>]) -> Vec<u8> {
 
 fn read(bytes: &[u8]) -> Option<Vec<Option<Mark>>> {
     let (marks, checksum) = bytes.split_last_chunk()?;
-    let mark = |bytes: &[u8]| {
+    let mark = |bytes: &[u8; BYTES_OF_A_MARK]| {
         let number = |at: usize| bytes[at..].first_chunk().copied().map_or(0, u64::from_le_bytes);
         Some(Mark { store: number(0), start: number(8), length: number(16) })
             .filter(|it| it.length > 0)
     };
     let is_whole = crc32fast::hash(marks) == u32::from_le_bytes(*checksum);
-    is_whole.then(|| marks.chunks_exact(BYTES_OF_A_MARK).map(mark).collect())
+    is_whole.then(|| marks.as_chunks().0.iter().map(mark).collect())
 }
 
 #[test]

@@ -82,7 +82,7 @@ pub(crate) enum Caller {
 
 /// Encodes a value.
 pub fn encode<T: Serialize>(value: &T) -> Result<Vec<u8>, String> {
-    postcard::to_stdvec(value).map_err(|error| format!("cannot be written down: {error}"))
+    postcard::to_vec(value).map_err(|error| format!("cannot be written down: {error}"))
 }
 
 /// Decodes a value, which must take all of the bytes.

@@ -97,7 +97,7 @@ impl<R: Value, I: Value> Algorithm<R, I> {
             Some(found) => found.report,
             None => subject::verdict(&scenario, &subject.usual)?.report(&scenario),
         };
-        let marked = report.broken().map(|(_, it)| it.records.clone()).unwrap_or_default();
+        let marked = report.broken().map_or_default(|(_, it)| it.records.clone());
         Ok(figures::svg(
             &report.trace,
             &figures::Style {

@@ -134,7 +134,7 @@ impl<N: Explorable> Explored<N> {
 impl<N: Explorable> GlobalState<N> {
     /// Returns the [`TERM`] that the node reports, or 0 if it is down or reports none.
     pub fn term(&self, node: NodeId) -> u64 {
-        let facts = self.hosts[node].state.as_ref().map(Layer::facts).unwrap_or_default();
+        let facts = self.hosts[node].state.as_ref().map_or_default(Layer::facts);
         let terms = facts.into_iter().filter(|fact| fact.name == TERM);
         let number = |fact: Fact| match fact.value {
             FactValue::Number(term) => term,

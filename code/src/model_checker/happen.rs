@@ -267,8 +267,8 @@ impl<N: Layer> Outcome<N> {
         // Number of stores that still belong to the current step.
         let mut left = 0;
         let mut starts = Vec::new();
-        for place in 0..self.effects.len() {
-            let is_store = matches!(self.effects[place], Effect::Store(_));
+        for (place, effect) in self.effects.iter().enumerate() {
+            let is_store = matches!(effect, Effect::Store(_));
             if !is_store || left == 0 {
                 starts.push(place);
             }

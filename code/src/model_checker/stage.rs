@@ -179,5 +179,5 @@ impl<N: Explorable> Breadth<N> {
 /// Returns the run that leads to this start.
 pub(super) fn run_to<N: Explorable>(starts: &[Start<N>], at: &GlobalState<N>) -> Vec<Action<N>> {
     let start = starts.iter().find(|start| start.situation == *at);
-    start.map(|start| start.run.clone()).unwrap_or_default()
+    start.map_or_default(|start| start.run.clone())
 }

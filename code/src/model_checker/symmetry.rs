@@ -61,7 +61,7 @@ impl<N: Renamable> Explored<N> {
             self.built_alike(pair[0], pair[1], &requests)?;
         }
         let is_first = self.symmetry.is_none();
-        let mut alike = self.symmetry.map(|symmetry| symmetry.alike).unwrap_or_default();
+        let mut alike = self.symmetry.map_or_default(|symmetry| symmetry.alike);
         if nodes.iter().any(|node| alike.iter().flatten().any(|other| other == node)) {
             return Err(format!("one of {nodes:?} is already in another group of alike nodes"));
         }

@@ -93,7 +93,7 @@ struct Key<'a, V> {
 
 impl<'a, V: Written> Key<'a, V> {
     fn set(&mut self, by: NodeId, value: &'a V, record: u64) {
-        let mut replaces = self.shown[by].as_ref().map(|it| it.writes.clone()).unwrap_or_default();
+        let mut replaces = self.shown[by].as_ref().map_or_default(|it| it.writes.clone());
         replaces.extend(self.places(|write| write.by == by && write.is_acknowledged));
         let (is_acknowledged, is_interrupted) = (false, false);
         self.writes.push(Write { by, value, record, replaces, is_acknowledged, is_interrupted });
@@ -119,8 +119,8 @@ impl<'a, V: Written> Key<'a, V> {
 
     fn places(&self, is_meant: impl Fn(&Write<V>) -> bool) -> Vec<usize> {
         let mut places = Vec::new();
-        for place in 0..self.writes.len() {
-            if is_meant(&self.writes[place]) {
+        for (place, write) in self.writes.iter().enumerate() {
+            if is_meant(write) {
                 places.push(place);
             }
         }

@@ -35,8 +35,7 @@ impl<N: Node> World<N> {
     ) -> Option<CrashPoint> {
         let (mut points, mut done, mut has_shown) = (Vec::new(), 0, false);
         let (mut writes, mut rest_of_write) = (0, 0);
-        for index in 0..self.effects.len() {
-            let effect = &self.effects[index];
+        for effect in &self.effects {
             let is_store = matches!(effect, Effect::Store(_));
             if is_store && rest_of_write > 0 {
                 rest_of_write -= 1;

@@ -120,7 +120,7 @@ impl<N: Node> World<N> {
     fn leader(&self) -> Option<NodeId> {
         let (mut leader, mut highest) = (None, None);
         for node in self.nodes() {
-            let facts = self.node(node).map(N::facts).unwrap_or_default();
+            let facts = self.node(node).map_or_default(N::facts);
             let term = facts.iter().find_map(Fact::term);
             if facts.iter().any(Fact::is_leader) && (leader.is_none() || term > highest) {
                 (leader, highest) = (Some(node), term);

@@ -308,7 +308,7 @@ impl Stable for AnyStable {
         change.0.apply_to(self);
     }
     fn tears(changes: &[&AnyChange]) -> Vec<u32> {
-        changes.first().map(|change| change.0.tears(changes)).unwrap_or_default()
+        changes.first().map_or_default(|change| change.0.tears(changes))
     }
 }
 

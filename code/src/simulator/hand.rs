@@ -127,7 +127,7 @@ impl<N: Node> Hand<N> {
     }
     /// Returns the observable facts about a node.
     pub fn facts(&self, node: NodeId) -> Vec<Fact> {
-        self.world.node(node).map(Layer::facts).unwrap_or_default()
+        self.world.node(node).map_or_default(Layer::facts)
     }
     /// Processes all pending events in order of time, up to the time `until`.
     ///

@@ -6,9 +6,9 @@ import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const TARGET = "wasm32-unknown-unknown";
-/** Where `.ci/run` installs `wasm-tools`, and a Rust with the target if rustup cannot add it. */
+/** Where `.ci/run` installs `wasm-tools`. */
 const TOOLS = join(process.env.CARGO_TARGET_DIR ?? fileURLToPath(new URL("../../target", import.meta.url)), "tools");
-const PATH = [join(TOOLS, "rust-for-playground/bin"), process.env.PATH, join(TOOLS, "bin")].join(delimiter);
+const PATH = [process.env.PATH, join(TOOLS, "bin")].join(delimiter);
 
 const PROFILE = "codegen-units = 1\nincremental = false";
 const FIELDS = { target: "string", channel: "string", mode: "string", crateType: "string", tests: "boolean", code: "string" };

@@ -36,7 +36,7 @@ fn item(item: &syn::Item) -> Item {
         Struct(it) => (Kind::Struct, Some(&it.ident)),
         Trait(it) => (Kind::Trait, Some(&it.ident)),
         Impl(it) => {
-            let of_trait = it.trait_.as_ref().map(|(_, of_trait, _)| path(of_trait));
+            let of_trait = it.trait_.as_ref().map(|(of_trait, _)| path(of_trait));
             (Kind::Impl { of_trait, of_type: path_of_type(&it.self_ty) }, None)
         }
         Type(it) => (Kind::Type(path_of_type(&it.ty)), Some(&it.ident)),
@@ -127,7 +127,7 @@ fn located(node: &impl ToTokens, kind: Kind, name: Option<&syn::Ident>) -> Item 
     let has_body =
         matches!(rest.last(), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Brace);
     let body = has_body.then(|| last.start + 1..last.end - 1);
-    let name = name.map(ToString::to_string).unwrap_or_default();
+    let name = name.map_or_default(ToString::to_string);
     let range = first.start..last.end;
     Item { kind, name, is_public, attributes, range, body, members: Vec::new() }
 }

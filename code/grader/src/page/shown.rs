@@ -84,7 +84,7 @@ fn broken(
         show_original(&mut verdict, runner, run, guarantee);
         if let Some(shown) = &mut verdict.run {
             let answer = runner.witness(&Question::Faults(run.clone(), guarantee.name.into()));
-            shown.needed = answer.map(|ending| ending.needed).unwrap_or_default();
+            shown.needed = answer.map_or_default(|ending| ending.needed);
         }
     }
     verdict

@@ -216,5 +216,5 @@ fn event(trace: &Trace<Text>, style: &Style, record: Option<usize>) -> String {
         (style.layers, style.show.timers) = (Layers::All, true);
     }
     let sentence = transcript(trace, &style).into_iter().find(|sentence| sentence.index == event);
-    sentence.map(|sentence| sentence.text).unwrap_or_default()
+    sentence.map_or_default(|sentence| sentence.text)
 }

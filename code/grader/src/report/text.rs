@@ -21,6 +21,6 @@ pub(crate) fn print_indented(text: &str) {
 /// Turns a clause into a sentence.
 pub fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
-    let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
+    let first = letters.next().map_or_default(|c| c.to_uppercase().collect::<String>());
     first + letters.as_str() + if text.ends_with(['.', '?']) { "" } else { "." }
 }

@@ -148,7 +148,7 @@ pub(crate) fn keep_panics_quiet() {
 fn panic_message(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or("it says no more");
-    let place = PLACE.lock().map(|place| place.clone()).unwrap_or_default();
+    let place = PLACE.lock().map_or_default(|place| place.clone());
     format!("{text}{place}")
 }
 

@@ -15,5 +15,5 @@ pub(crate) const IS_FOREIGN: bool =
 
 /// Returns the folder of the builder's project, which cargo names in the environment.
 pub(crate) fn project() -> PathBuf {
-    std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from).unwrap_or_default()
+    std::env::var_os("CARGO_MANIFEST_DIR").map_or_default(PathBuf::from)
 }

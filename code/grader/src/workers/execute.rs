@@ -207,7 +207,7 @@ fn walk(
         work += 10 + pending.len();
         // With a limit for each event, the worker dies only in a handler that does not return.
         limits::begin_run();
-        let at = next.node.map(|node| format!(" at node {node}")).unwrap_or_default();
+        let at = next.node.map_or_default(|node| format!(" at node {node}"));
         let kind = match next.id {
             EventId::Packet(id) => format!("node {}'s packet ", id.from),
             EventId::Timer { .. } => "the timer ".to_string(),

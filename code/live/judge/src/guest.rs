@@ -45,7 +45,8 @@ pub(crate) fn begin(placement: usize) {
 pub(crate) fn give(values: &impl Serialize) {
     let mut bytes = GIVEN.take();
     bytes.clear();
-    GIVEN.set(postcard::to_extend(values, bytes).unwrap_or_else(|_| misunderstood()));
+    postcard::to_extend(values, &mut bytes).unwrap_or_else(|_| misunderstood());
+    GIVEN.set(bytes);
     READ.set(0);
 }
 

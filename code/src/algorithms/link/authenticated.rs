@@ -47,7 +47,7 @@ use crate::layer::*;
 use crate::link::SeqNo;
 use crate::link::sealed::{Seal, Sealed};
 use crate::service::{Deliver, FairLossLink, SendTo};
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use serde::Serialize;
 use sha2::Sha256;
 use std::collections::BTreeSet;
@@ -105,7 +105,7 @@ impl Key {
         msg: &impl Serialize,
     ) -> Option<Hmac<Sha256>> {
         let sealed = serde_json::to_vec(&(from, to, number, msg)).ok()?;
-        let mac: Hmac<Sha256> = Mac::new_from_slice(&self.0).ok()?;
+        let mac = Hmac::<Sha256>::new_from_slice(&self.0).ok()?;
         Some(mac.chain_update(sealed))
     }
     // ANCHOR_END: seal

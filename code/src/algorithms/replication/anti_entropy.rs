@@ -209,7 +209,7 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
     fn on_request(&mut self, request: MapRequest<K, Option<R::Written>>, ctx: &mut Context<Self>) {
         match request {
             MapRequest::Read { key } => {
-                let values = self.records.get(&key).map(Register::values).unwrap_or_default();
+                let values = self.records.get(&key).map_or_default(Register::values);
                 ctx.indicate(Holds { key, values });
             }
             MapRequest::Set { key, value } => {

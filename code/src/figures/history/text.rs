@@ -47,7 +47,7 @@ fn draw(cells: &mut [char], bar: &Bar, placed: &Placed) {
         write(cells, i32::midpoint(placed.start, placed.end), "╳");
     }
     if let Some((x, number)) = placed.point {
-        let number = number.map(|number| number.to_string()).unwrap_or_default();
+        let number = number.map_or_default(|number| number.to_string());
         write(cells, x, &format!("●{number}"));
     }
 }

@@ -10,7 +10,7 @@ pub(super) fn path(edges: &Edges, from: usize, to: usize) -> Option<Vec<usize>> 
     let mut reached: BTreeMap<usize, (usize, usize)> = BTreeMap::new();
     let mut next = VecDeque::from([from]);
     while let Some(node) = next.pop_front() {
-        for &(target, edge) in edges.get(&node).map(Vec::as_slice).unwrap_or_default() {
+        for &(target, edge) in edges.get(&node).map_or_default(Vec::as_slice) {
             if reached.contains_key(&target) {
                 continue;
             }

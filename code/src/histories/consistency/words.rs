@@ -49,7 +49,7 @@ struct Wording<'a, K, V> {
 impl<K: Value, V: Value> Wording<'_, K, V> {
     fn sentence(&self, Reason { accesses, why }: &Reason) -> String {
         let called = |index: usize| (self.client)(self.accesses[index].client);
-        let client = accesses.first().map(|&index| called(index)).unwrap_or_default();
+        let client = accesses.first().map_or_default(|&index| called(index));
         match (why, accesses.as_slice()) {
             (Why::InTurn | Why::WroteBefore | Why::ReadBefore, &[first, second]) => {
                 let (did, then) = (self.did(first), self.did(second));

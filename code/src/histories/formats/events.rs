@@ -98,7 +98,7 @@ impl<'a> Text<'a> {
             text: self,
             source,
             places: self.sorted.as_ref().map(|(places, _)| places.iter()),
-            clock: Clock::new(rules.map(|rules| rules.timing).unwrap_or_default()),
+            clock: Clock::new(rules.map_or_default(|rules| rules.timing)),
             clients: Clients::default(),
             skipped: self.sorted.as_ref().map_or(0, |(_, skipped)| *skipped),
             finals: Vec::new(),

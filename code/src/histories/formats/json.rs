@@ -25,7 +25,7 @@ use std::fmt::Write as _;
 
 /// Returns an event as a line of JSON.
 pub(super) fn write(event: &Event) -> String {
-    let key = event.key.as_ref().map(|key| format!("\"key\":{},", Shown(key))).unwrap_or_default();
+    let key = event.key.as_ref().map_or_default(|key| format!("\"key\":{},", Shown(key)));
     let Event { process, kind, f, value, .. } = event;
     let (f, value) = (Quoted(f), Shown(value));
     format!("{{\"process\":{process},\"type\":\"{kind}\",\"f\":{f},{key}\"value\":{value}}}")

@@ -247,7 +247,7 @@ fn is_transaction(value: &Datum) -> bool {
 /// Returns an event as EDN.
 pub(super) fn write(event: &Event) -> String {
     let Event { process, kind, f, key, value, .. } = event;
-    let key = key.as_ref().map(|key| format!(":key {key}, ")).unwrap_or_default();
+    let key = key.as_ref().map_or_default(|key| format!(":key {key}, "));
     format!("{{:process {process}, :type :{kind}, :f :{f}, {key}:value {value}}}")
 }
 

@@ -173,7 +173,7 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
             reads.entry(read.key).or_default().push(read);
         }
         for &key in seen.written.keys() {
-            let reads = reads.get(key).map(Vec::as_slice).unwrap_or_default();
+            let reads = reads.get(key).map_or_default(Vec::as_slice);
             let longest = seen.longest.get(key).copied().unwrap_or_default();
             let writers = longest.iter().filter_map(|value| writes.writer(key, value));
             let known: Vec<(usize, &'a V)> = writers.zip(longest).collect();
@@ -233,7 +233,7 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
                 None => seen.written.get(read.key),
                 Some(_) => next.get(&(read.writer, read.key)),
             };
-            self.add_read(read, &[], later.map(Vec::as_slice).unwrap_or_default());
+            self.add_read(read, &[], later.map_or_default(Vec::as_slice));
         }
     }
 

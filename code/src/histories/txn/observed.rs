@@ -282,7 +282,7 @@ fn longest<'a, K: Value + Ord, V: Value>(
     let (mut longest, mut are_compatible) = (BTreeMap::new(), true);
     for (key, mut reads) in by_key {
         reads.sort_by_key(|read| read.content.len());
-        let list = reads.last().map(|read| read.content).unwrap_or_default();
+        let list = reads.last().map_or_default(|read| read.content);
         longest.insert(key, list);
         let Some(odd) = reads.iter().find(|it| !list.starts_with(it.content)) else { continue };
         are_compatible = false;

@@ -187,7 +187,7 @@ fn writes<K, V>(actions: &[Action<K, V>]) -> impl Iterator<Item = (&K, &V)> {
 }
 
 fn under<'m, K: Ord, T>(map: &'m BTreeMap<&K, Vec<T>>, key: &K) -> &'m [T] {
-    map.get(key).map(Vec::as_slice).unwrap_or_default()
+    map.get(key).map_or_default(Vec::as_slice)
 }
 
 /// Returns whether the read shows the first `snapshot` commits, and then the reader's own writes.

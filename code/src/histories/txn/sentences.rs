@@ -129,7 +129,7 @@ impl Wording<'_> {
                 format!("{from} {wrote} {value:?} to {} before {to} read it.", named(key))
             }
             Kind::ReadWrite(key, value) => {
-                let read = read.map(|it| self.content(it) + " from ").unwrap_or_default();
+                let read = read.map_or_default(|it| self.content(it) + " from ");
                 format!("{from} read {read}{} before {to} {wrote} {value:?} to it.", named(key))
             }
             Kind::RealTime => format!("{from} had ended before {to} began."),
@@ -164,7 +164,7 @@ impl Wording<'_> {
 }
 
 fn value_of<K, V: Value>(seen: &Seen<K, V>) -> String {
-    seen.of.as_ref().map(|(value, _)| format!("{value:?}")).unwrap_or_default()
+    seen.of.as_ref().map_or_default(|(value, _)| format!("{value:?}"))
 }
 
 /// Returns a key for a sentence, in which a bare number would be taken for a value.

@@ -87,7 +87,7 @@ impl Gone {
 
 /// Returns the ordinal without these earlier ones, or `None` if it is one of them.
 fn lower(ordinal: u64, gone: Option<&Vec<u64>>) -> Option<u64> {
-    let gone = gone.map(Vec::as_slice).unwrap_or_default();
+    let gone = gone.map_or_default(Vec::as_slice);
     let before = gone.iter().filter(|&&other| other < ordinal).count() as u64;
     (!gone.contains(&ordinal)).then_some(ordinal - before)
 }

@@ -248,6 +248,6 @@ fn with_claimed_sender(text: &str) -> String {
 
 fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
-    let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
+    let first = letters.next().map_or_default(|c| c.to_uppercase().collect::<String>());
     first + letters.as_str()
 }

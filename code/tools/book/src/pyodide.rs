@@ -129,7 +129,6 @@ mod tests {
     use std::net::TcpListener;
 
     use notes::fixture::Fixture;
-    use sha2::{Digest as _, Sha256};
 
     use super::*;
 
@@ -164,7 +163,7 @@ mod tests {
             }
         });
         let folder = tempfile::tempdir().unwrap();
-        let (folder, hash) = (folder.path(), format!("{:x}", Sha256::digest("whole")));
+        let (folder, hash) = (folder.path(), notes::hash::sha256("whole", 64));
         download(folder, &PAUSES.map(|_| Duration::ZERO), || fetch(&address, folder, "a", &hash))?;
         Ok(fs::read_to_string(folder.join("a")).unwrap())
     }

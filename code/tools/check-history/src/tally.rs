@@ -82,7 +82,7 @@ impl Tally<'_> {
         lines.dedup();
         let span = |lines: &[u64]| lines.last().zip(lines.first()).map(|(to, from)| to - from);
         if finding.count == 0 || span(&lines) < span(&finding.lines) {
-            let key = self.key.map(|key| format!(" (key {})", key.shown())).unwrap_or_default();
+            let key = self.key.map_or_default(|key| format!(" (key {})", key.shown()));
             (finding.lines, finding.words) = (lines, words() + &key);
         }
         finding.count += 1;

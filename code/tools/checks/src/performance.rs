@@ -68,7 +68,7 @@ fn missed(report: &Report) -> String {
         for Target { of, to, wanted, .. } in section.targets.iter().filter(|it| !it.is_met()) {
             let unit = match to {
                 Some(other) => format!("× {other}"),
-                None => section.figure(of).map(|it| it.unit.clone()).unwrap_or_default(),
+                None => section.figure(of).map_or_default(|it| it.unit.clone()),
             };
             let _ = writeln!(rows, "| {name} | {of} | {wanted} {unit} |");
         }

@@ -76,7 +76,7 @@ impl Module {
     /// Stamps the module with those of the `compiled` inputs that it runs. Paths start at the root of the notebook.
     pub fn write_stamp(&self, project: &Project, compiled: &BTreeSet<String>) -> Result<()> {
         let map = derive::current(project, &Page::all(project)?)?;
-        let unused = self.key.map(|key| map.unused_by(key)).unwrap_or_default();
+        let unused = self.key.map_or_default(|key| map.unused_by(key));
         self.write(project, &(compiled - &unused))
     }
 

@@ -22,7 +22,7 @@ pub fn print_row(
     [title, kind, command]: [&str; 3],
 ) {
     let [number, chapter] = [number, chapter.map(|chapter| chapter.number)]
-        .map(|number| number.map(|number| number.to_string()).unwrap_or_default());
+        .map(|number| number.map_or_default(|number| number.to_string()));
     print_line([&number, &chapter, title, kind, command]);
 }
 

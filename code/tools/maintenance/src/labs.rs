@@ -52,10 +52,10 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<()> {
         return Ok(());
     }
     let toolchain = Toolchain::find_or_install()?;
-    let compiler = toolchain.version()?;
+    let compiler = toolchain.version();
     let Built { modules, mut inputs } = build::all(project, &toolchain, Effort::ForReaders)?;
     println!("Packing {} modules …", modules.len());
-    let written = store(&folder(project), &compiler, &modules)?;
+    let written = store(&folder(project), compiler, &modules)?;
     for (path, size) in &written {
         println!("{:<44} {:>4} kB", project.name_of(path), size / 1000);
     }
@@ -74,7 +74,7 @@ pub(crate) fn compare(project: &Project) -> Result<CheckResult> {
     };
     let fresh = project.target().join("labs").join("fresh");
     let built = build::all(project, &toolchain, Effort::ToCompare)?;
-    store(&fresh, &toolchain.version()?, &built.modules)?;
+    store(&fresh, toolchain.version(), &built.modules)?;
     let mut problems = Vec::new();
     let same = traces::compare(project, &fresh, &mut problems)?;
     Ok(CheckResult::Counted(same, problems))

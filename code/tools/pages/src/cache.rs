@@ -6,7 +6,6 @@
 
 mod inputs;
 mod kept;
-mod lock;
 #[cfg(test)]
 mod tests;
 
@@ -21,7 +20,6 @@ use xxhash_rust::xxh64::Xxh64;
 
 pub(crate) use inputs::{Input, Inputs};
 pub(crate) use kept::{Kept, kept};
-pub(crate) use lock::{Lock, has_ended};
 
 /// The folder of all results, below that of all build results. Deleting it does no harm.
 pub(crate) const FOLDER: &str = "pages";

@@ -219,8 +219,7 @@ impl<'a> Steps<'a> {
 
     /// Translates the author's dialect in a text that a step has made.
     fn translated(&self, page: &Document, text: &str) -> String {
-        let macros =
-            self.outline.prose(page.below_src()).map(|it| Macros::of(&it)).unwrap_or_default();
+        let macros = self.outline.prose(page.below_src()).map_or_default(|it| Macros::of(&it));
         dialects::part(&self.outline.reader.vault, page, text, &macros).text().to_owned()
     }
 

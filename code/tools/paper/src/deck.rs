@@ -170,7 +170,7 @@ fn note(
     let source = format!("{} {title}", card.section).replace('&', "&amp;").replace('<', "&lt;");
     let link = format!("<a href=\"{}\">{}</a>", card.link, source.trim_start());
     let section = if card.section.is_empty() { "other" } else { &card.section };
-    let exercise = card.exercise.map(|number| format!(" exercise-{number}")).unwrap_or_default();
+    let exercise = card.exercise.map_or_default(|number| format!(" exercise-{number}"));
     Note {
         guid: format!("distributed-systems-runnable/{}", card.id),
         chapter: course.chapter_of(&card.page).map_or(0, |chapter| chapter.number),

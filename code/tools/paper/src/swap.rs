@@ -1,12 +1,11 @@
 //! Builds a site beside its folder and then renames it, so that the folder always has a whole site or
 //! none.
 
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
-use fs4::fs_std::FileExt;
 
 /// The right to change a site. It ends when this is dropped, or when the process ends in any way.
 pub(crate) struct Turn {
@@ -21,9 +20,12 @@ impl Turn {
         let lock = || {
             fs::create_dir_all(path.with_file_name(""))?;
             let file = File::create(&path)?;
-            if !FileExt::try_lock_exclusive(&file)? {
-                eprintln!("Waiting for another command that builds {} …", site.display());
-                FileExt::lock_exclusive(&file)?;
+            match file.try_lock() {
+                Err(TryLockError::WouldBlock) => {
+                    eprintln!("Waiting for another command that builds {} …", site.display());
+                    file.lock()?;
+                }
+                other => other?,
             }
             io::Result::Ok(file)
         };

@@ -133,7 +133,7 @@ fn watched(
         child.kill()?;
     }
     let has_passed = child.wait()?.success();
-    let said = stopped.map(|why| why + "\n").unwrap_or_default() + &output()?;
+    let said = stopped.map_or_default(|why| why + "\n") + &output()?;
     Ok(Ended { has_passed, said, was_stopped, hanging })
 }
 

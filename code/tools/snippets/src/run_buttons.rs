@@ -167,7 +167,7 @@ impl<'a> Buttons<'a> {
     /// Returns the hash of a program and of all code that it reaches.
     pub(crate) fn hash(&self, code: &str) -> String {
         let reached = self.reached(code).ok().flatten();
-        hash_of(code, &reached.map(|it| it.text()).unwrap_or_default())
+        hash_of(code, &reached.map_or_default(|it| it.text()))
     }
 
     /// Returns whether a program prints verdicts as data in its page.
@@ -193,7 +193,7 @@ impl<'a> Buttons<'a> {
     /// Bundles a program.
     pub(crate) fn sent(&self, page: &str, code: &str, breadth: Breadth) -> Result<Sent> {
         let reached = self.reached(code);
-        let text = reached.iter().flatten().next().map(Bundle::text).unwrap_or_default();
+        let text = reached.iter().flatten().next().map_or_default(Bundle::text);
         let bundles = match reached {
             Ok(Some(_)) if text.len() > MOST => {
                 let [size, most] = [text.len(), MOST].map(|bytes| bytes.div_ceil(1000));
@@ -267,8 +267,8 @@ pub fn script_of(bundle: &str, narrow: Option<&Value>) -> (String, (String, Stri
     let stores = |field, value: &Value| {
         format!("((window.notebook ??= {{}}).{field} ??= {{}})[\"{name}\"] = {value};\n")
     };
-    let text = stores("bundles", &json!(bundle))
-        + &narrow.map(|it| stores("narrow", it)).unwrap_or_default();
+    let text =
+        stores("bundles", &json!(bundle)) + &narrow.map_or_default(|it| stores("narrow", it));
     let file = (format!("{name}.js"), text);
     (name, file)
 }

@@ -34,7 +34,7 @@ pub(super) fn rows(
         if rows.is_empty() { WITH_FIELDS } else { (WITH_FIELDS - 1) * usize::from(is_stuck) };
     let mut nodes = BTreeSet::new();
     for node in involved.iter().filter(|it| !down.contains(it)) {
-        nodes.extend(Some(node).filter(|_| nodes.len() < most).copied());
+        nodes.extend((nodes.len() < most).then_some(node).copied());
     }
     for node in nodes {
         let (fresh, host) = (&history.hosts()[node.0 as usize], &survey.hosts[node.0 as usize]);

@@ -55,7 +55,7 @@ impl Imports {
     fn add(&mut self, Import { path, alias }: &Import) {
         let mut module: Vec<_> = path.split("::").map(str::to_owned).collect();
         let name = module.pop().unwrap_or_default();
-        let alias = alias.as_ref().map(|alias| format!(" as {alias}")).unwrap_or_default();
+        let alias = alias.as_ref().map_or_default(|alias| format!(" as {alias}"));
         self.0.entry(module).or_default().insert(name + &alias);
     }
 

@@ -168,7 +168,7 @@ impl<'a> Plan<'a> {
             let rooms = [room, room / 2, room.max(self.frame.width / 2)];
             let fitting = fitting(&wordings::of_event(&text), letters, &rooms, lines);
             // The rows leave room for the longest wording.
-            let longest = fitting.first().map(|it| it.text.clone()).unwrap_or_default();
+            let longest = fitting.first().map_or_default(|it| it.text.clone());
             self.frame.side_texts.insert(index, (longest, look));
             self.beside.insert(index, fitting);
         }

@@ -152,7 +152,7 @@ impl<'a> Summary<'a> {
     }
 
     fn indentation(&self, at: usize) -> String {
-        self.lines[at].item.as_ref().map(|item| item.0.clone()).unwrap_or_default()
+        self.lines[at].item.as_ref().map_or_default(|item| item.0.clone())
     }
 
     /// Returns the line after an item and all that is nested in it.
@@ -205,7 +205,7 @@ impl<'a> Summary<'a> {
     fn insert_line(&mut self, at: usize, node: &Node, indentation: &str) -> usize {
         let page = node.page.clone().filter(|page| !self.names(page));
         let title = escaped(&node.title);
-        let target = page.as_deref().map(target).unwrap_or_default();
+        let target = page.as_deref().map_or_default(target);
         let text = format!("{indentation}- [{title}]({target}){}", self.line_break);
         self.lines.insert(at, Line { text, item: Some((indentation.into(), page)) });
         at + 1

@@ -86,6 +86,7 @@ fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
     let fixture = notebook(&[("vault/a.md", "![](.assets/p.png)"), ("vault/.assets/p.png", "")]);
     commits::git(&fixture, "init --quiet vault");
     import(&fixture, "vault");
+    assert!(fixture.project().src().join("vault/.assets/p.png").exists());
     write(&fixture, "src/vault/a.md", "edited here");
     write(&fixture, "vault/a.md", "two");
     write(&fixture, "vault/b.md", "");
@@ -105,7 +106,7 @@ fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
     }
     assert!(summary.contains("  - [a](vault/a.md)\n  - [b](vault/b.md)\n\n"), "{summary}");
     assert_eq!(fs::read_to_string(src.join("vault/a.md")).unwrap(), "edited here");
-    assert!(src.join("vault/.assets/p.png").exists() && !src.join("vault/.git").exists());
+    assert!(!src.join("vault/.assets").exists() && !src.join("vault/.git").exists());
     fs::remove_file(src.join("vault/b.md")).unwrap();
     assert!(import(&fixture, "src/vault").0.contains("src/vault/b.md is gone"));
 }

@@ -136,10 +136,7 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
         contents.extend(is_contents.then(|| decoded(text).to_lowercase()));
         !is_contents
     });
-    contents.extend([
-        own.map(|(_, text)| decoded(text).to_lowercase()).unwrap_or_default(),
-        above.into(),
-    ]);
+    contents.extend([own.map_or_default(|(_, text)| decoded(text).to_lowercase()), above.into()]);
     let (mut children, mut folders) = (Vec::new(), BTreeMap::<&str, Texts<'_>>::new());
     for (path, text) in texts {
         match path.split_once('/') {

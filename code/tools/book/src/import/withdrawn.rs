@@ -84,7 +84,7 @@ pub(super) fn remove_copies(
     unwanted.retain(|file| !selection.files.contains(file) && import.copy(file).exists());
     let needed =
         if unwanted.is_empty() { BTreeSet::new() } else { needed_by_others(import, hashes)? };
-    let name_of = |file: &str| Path::new(file).file_name().map(|name| name.to_ascii_lowercase());
+    let name_of = |file: &str| Path::new(file).file_name().map(std::ffi::OsStr::to_ascii_lowercase);
     let new_names: BTreeSet<_> = selection.files.iter().map(|file| name_of(file)).collect();
     let mut removed = BTreeSet::new();
     for file in unwanted {

@@ -220,7 +220,7 @@ impl Notebook {
 
     /// Returns the version of the page that this path leads to now.
     fn version_of(&self, path: &str) -> String {
-        self.read(path).map(|(.., content)| self.version(&content)).unwrap_or_default()
+        self.read(path).map_or_default(|(.., content)| self.version(&content))
     }
 
     /// Returns a version that changes with the page, with the files that all pages use, and with every start, so that

@@ -169,7 +169,8 @@ fn read_zip(
 /// Returns the path of a packed file. macOS writes UTF-8 without saying so, and PowerShell writes backslashes.
 fn name_in(zip: &mut ZipArchive<impl Read + Seek>, index: usize) -> Result<String, Refusal> {
     let file = zip.by_index_raw(index).or(Err(UNREADABLE))?;
-    let name = str::from_utf8(file.name_raw()).unwrap_or(file.name()).replace('\\', "/");
+    let name = str::from_utf8(file.name_raw()).map(Into::into).or_else(|_| file.name());
+    let name = name.or(Err(UNREADABLE))?.replace('\\', "/");
     Ok(name.trim_start_matches("./").trim_start_matches('/').into())
 }
 

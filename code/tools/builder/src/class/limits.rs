@@ -22,10 +22,11 @@ pub(super) fn run(
     limit: impl Fn() -> Duration,
 ) -> Result<Option<ExitStatus>> {
     command.stdin(Stdio::null()).stdout(report.try_clone()?).stderr(report.try_clone()?);
+    let system = System::new().context("cannot measure processes")?;
     let child = command.spawn();
     let mut child =
         child.with_context(|| format!("cannot start {}", command.get_program().display()))?;
-    let (mut family, mut usage) = (Family::of(child.id()), Usage::default());
+    let (mut family, mut usage) = (Family::of(child.id(), system), Usage::default());
     while !usage.exceeds(limit()) {
         for _ in 0..CHECKS {
             std::thread::sleep(INTERVAL / CHECKS);
@@ -81,8 +82,8 @@ struct Family {
 }
 
 impl Family {
-    fn of(root: u32) -> Self {
-        Family { root: Pid::from_u32(root), system: System::new(), milliseconds: BTreeMap::new() }
+    fn of(root: u32, system: System) -> Self {
+        Family { root: Pid::from_u32(root), system, milliseconds: BTreeMap::new() }
     }
 
     /// Returns the processes of the last measurement, and on Linux their threads.

@@ -4,8 +4,7 @@ use super::fingerprint::fingerprint;
 use super::marks;
 use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
-use fs4::fs_std::FileExt;
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -38,9 +37,9 @@ impl Output {
         let journal = folder.join(CACHE).join("tables.txt");
         let mut journal = File::options().create(true).read(true).append(true).open(journal)?;
         // Some network drives have no locks.
-        if journal.try_lock_exclusive().is_ok_and(|is_ours| !is_ours) {
+        if let Err(TryLockError::WouldBlock) = journal.try_lock() {
             println!("Waiting for another grading in {name} to end …");
-            journal.lock_exclusive()?;
+            journal.lock()?;
         }
         let mut written = String::new();
         journal.read_to_string(&mut written)?;

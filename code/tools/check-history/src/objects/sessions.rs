@@ -75,7 +75,7 @@ impl Check {
     ) -> Result<Self, FormatError> {
         ops.retain(|op| op.is_ok() || op.call != Call::Read);
         let accesses: Vec<_> = ops.iter().map(|op| access(history, op)).collect();
-        let to = |key: &Part| key.0.as_ref().map(|_| format!(" to {key:?}")).unwrap_or_default();
+        let to = |key: &Part| key.0.as_ref().map_or_default(|_| format!(" to {key:?}"));
         if let Some(at) = ops.iter().position(|op| op.written() == Some(history.initial)) {
             let reason = format!(
                 "a write{} has the initial value, so it is unknown which of the two a read saw",

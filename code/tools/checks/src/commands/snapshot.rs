@@ -46,7 +46,7 @@ impl Snapshot {
 }
 
 /// Lists these paths and all below them, each folder after its contents.
-fn entries(roots: &[PathBuf]) -> walkdir::Result<Vec<DirEntry>> {
+fn entries(roots: &[PathBuf]) -> Result<Vec<DirEntry>, walkdir::Error> {
     let existing = roots.iter().filter(|root| root.exists());
     existing.flat_map(|root| WalkDir::new(root).contents_first(true)).collect()
 }

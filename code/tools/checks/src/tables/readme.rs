@@ -33,7 +33,7 @@ fn programs(project: &Project, course: &Course) -> String {
     for exercise in course.exercises.all.iter().filter(|it| it.is_of_the_course()) {
         let Exercise { number, title, page, .. } = exercise;
         let chapter = course.chapters.iter().find(|it| it.pages().into_iter().any(|it| it == page));
-        let chapter = chapter.map(|it| it.number.to_string()).unwrap_or_default();
+        let chapter = chapter.map_or_default(|it| it.number.to_string());
         let section = format!("section {}", course.section_of(page).map_or("", Section::label));
         let explanation = link(&section, "src/", page, &format!("exercise-{number}"));
         let code = answer(project, exercise).or_else(|| exercise.program(project)).map_or_else(

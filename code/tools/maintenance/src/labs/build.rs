@@ -71,7 +71,7 @@ pub(super) fn run(project: &Project, toolchain: &Toolchain, builds: Vec<Command>
         ensure!(
             output.status.success(),
             "the labs do not compile to WebAssembly with {}: see above",
-            toolchain.version()?
+            toolchain.version()
         );
         made.extend(artifacts(&String::from_utf8_lossy(&output.stdout)));
     }
@@ -110,7 +110,7 @@ pub(super) fn command(
             .arg("--config")
             .arg(format!("profile.{profile}.package.{package}.hint-mostly-unused=true"));
     }
-    cargo.env("CARGO_ENCODED_RUSTFLAGS", flags(project, &toolchain.sysroot()?));
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", flags(project, toolchain.sysroot()));
     cargo.env("CARGO_INCREMENTAL", "0");
     // With one of these, the zoo would have a single mutant.
     cargo.env_remove("DISTSYS_ONLY_MUTANT").env_remove("DISTSYS_ONLY_TWIN");

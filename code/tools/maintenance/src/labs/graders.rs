@@ -35,7 +35,7 @@ fn write(project: &Project, module: &Module, package: &str) -> Result<()> {
     let mut packer = GzEncoder::new(Vec::new(), Compression::best());
     packer.write_all(modules.get(package).context("cargo has made no module")?)?;
     let (packed, file) = (packer.finish()?, module.path);
-    println!("{file} has {} kB. The compiler was {}.", packed.len() / 1000, toolchain.version()?);
+    println!("{file} has {} kB. The compiler was {}.", packed.len() / 1000, toolchain.version());
     fs::write(project.root().join(file), packed).context(file)?;
     inputs.extend([RECIPE, file].map(str::to_owned));
     module.write_stamp(project, &inputs)

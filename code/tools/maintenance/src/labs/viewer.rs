@@ -25,7 +25,7 @@ pub(crate) fn write(project: &Project) -> Result<()> {
     let cargo = build::command(project, &toolchain, &arguments, "lab", &USED_IN_PART)?;
     let Built { modules, mut inputs } = build::run(project, &toolchain, vec![cargo])?;
     let piece = share::pieces(&modules)?.pop().context("cargo has made no module")?;
-    let compiler = toolchain.version()?;
+    let compiler = toolchain.version();
     let header = format!("// Made by `cargo book {}` with {compiler}", VIEWER.command);
     let script = format!("{header}\n{}", piece.statement()?);
     println!("{} has {} kB. The compiler was {compiler}.", VIEWER.path, script.len() / 1000);

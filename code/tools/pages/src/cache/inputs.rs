@@ -123,7 +123,7 @@ impl<'a> Inputs<'a> {
     /// Returns the text of a page. The caller must depend on its file.
     pub(crate) fn text(&self, page: &str) -> String {
         let page = Page::read(self.project, &self.project.src().join(page));
-        page.map(|page| page.text).unwrap_or_default()
+        page.map_or_default(|page| page.text)
     }
 
     pub(super) fn state(&self, input: &Input) -> Option<String> {

@@ -26,11 +26,7 @@ pub type Terms<'a> = &'a dyn Fn(&str) -> Vec<Term>;
 /// Returns the terms of each of these pages.
 pub fn terms_of(pages: &[Page]) -> impl Fn(&str) -> Vec<Term> {
     |path| {
-        pages
-            .iter()
-            .find(|it| it.below_src() == path)
-            .map(|it| terms_in(&it.document()))
-            .unwrap_or_default()
+        pages.iter().find(|it| it.below_src() == path).map_or_default(|it| terms_in(&it.document()))
     }
 }
 

@@ -44,7 +44,7 @@ impl<'a> Outline<'a> {
                 cache.get(&format!("facts of {page}"), &[], || Facts::read(&reader, &page))?;
             pages.insert(page, facts);
         }
-        let stated = |page: &str| pages.get(page).map(|it| it.stated.clone()).unwrap_or_default();
+        let stated = |page: &str| pages.get(page).map_or_default(|it| it.stated.clone());
         let course = Course::of(cache.project(), &stated).map_err(Error::msg)?;
         let in_chapters =
             course.chapters.iter().flat_map(|it| it.pages()).map(str::to_owned).collect();

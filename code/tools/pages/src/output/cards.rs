@@ -254,7 +254,7 @@ mod tests {
             let page = pages.iter().find(|it| it.below_src() == address.replace(".html", ".md"));
             let id = place.split(":~:").next().unwrap_or_default();
             assert!(!place.contains("%7B%7B"), "{} quotes a directive", card.id);
-            let ids = page.map(|it| it.document().ids()).unwrap_or_default();
+            let ids = page.map_or_default(|it| it.document().ids());
             assert!(ids.iter().any(|found| found == id), "{}: {}", card.id, card.link);
         }
     }

@@ -290,7 +290,7 @@ pub fn mistakes(project: &Project, page: &Page, whole: &Document) -> Vec<Problem
 }
 
 fn includes(page: &Page, whole: &Document) -> Verdict {
-    whole.includes().map(|includes| Verdict::of(page, includes)).unwrap_or_default()
+    whole.includes().map_or_default(|includes| Verdict::of(page, includes))
 }
 
 #[cfg(test)]

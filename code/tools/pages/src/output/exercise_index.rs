@@ -67,7 +67,7 @@ fn table(project: &Project, list: &[OwnExercise]) -> String {
             code.push(link(&name, "../", &project.name_of(&path), ""));
         }
         code.dedup();
-        let number = exercise.number.map(|number| number.to_string()).unwrap_or_default();
+        let number = exercise.number.map_or_default(|number| number.to_string());
         let command = if code.is_empty() {
             String::new()
         } else {

@@ -159,10 +159,6 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
         let page = &page_of(chapter);
         rendered.extend(publish(chapter).zip(outline.pages.get(page).map(|facts| &facts.opening)));
         let top = top_of(chapter, &publication, &outline);
-        if top.privacy.is_some() {
-            chapter["name"] =
-                json!(format!("{} (private)", chapter["name"].as_str().unwrap_or_default()));
-        }
         let text = chapter["content"].as_str().filter(|_| has_texts);
         if !outline.pages.contains_key(page) && !is_preview {
             refusals::check_added(project, page, text.unwrap_or_default())?;
@@ -284,13 +280,17 @@ fn is_served(config: &Value) -> bool {
     !config["output"]["html"]["live-reload-endpoint"].is_null()
 }
 
-fn top_of<'a>(chapter: &Value, publication: &Publication, outline: &'a Outline<'_>) -> Top<'a> {
-    let page = page_of(chapter);
-    let title = outline.pages.get(&page).and_then(|facts| facts.title.clone());
+/// Returns what a chapter gets above its text, and marks a private one in the sidebar.
+fn top_of<'a>(chapter: &mut Value, publication: &Publication, outline: &'a Outline<'_>) -> Top<'a> {
+    let (page, name) = (page_of(chapter), chapter["name"].as_str().unwrap_or_default().to_owned());
+    let (facts, privacy) = (outline.pages.get(&page), publication.private.get(&page).copied());
+    if privacy.is_some() {
+        chapter["name"] = json!(format!("{name} (private)"));
+    }
     Top {
-        title: title.unwrap_or_else(|| chapter["name"].as_str().unwrap_or_default().into()),
-        privacy: publication.private.get(&page).copied(),
-        doubts: outline.pages.get(&page).map_or(&[], |facts| &facts.doubts),
+        title: facts.and_then(|facts| facts.title.clone()).unwrap_or(name),
+        privacy,
+        doubts: facts.map_or(&[], |facts| &facts.doubts),
     }
 }
 

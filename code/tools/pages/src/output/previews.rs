@@ -38,7 +38,7 @@ pub(crate) fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String 
         )
     };
     let tags = tag("title", &or(0, "chapter_title")) + &tag("description", &or(1, "description"));
-    let url = address.map(|_| tag("url", "{{{this.[2]}}}")).unwrap_or_default();
+    let url = address.map_or_default(|_| tag("url", "{{{this.[2]}}}"));
     // One table, because Handlebars takes seconds to read a condition for each of some hundred pages.
     text + &format!("{{{{#with (lookup {table} path)}}}}\n{tags}{url}{TAB}{{{{/with}}}}\n")
 }

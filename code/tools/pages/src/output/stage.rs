@@ -126,14 +126,13 @@ impl Stage {
         {
             let path = entry.path();
             let name = path.strip_prefix(&self.folder).unwrap_or(path);
-            let removed = if entry.file_type().is_dir() {
-                // A folder's name may be private too.
-                if folders.contains(name) { continue } else { fs::remove_dir_all(path) }
-            } else if files.contains(name) || name == Path::new(SUMMARY) || is_unfinished(path) {
+            // A folder's name may be private too.
+            let is_folder = entry.file_type().is_dir();
+            let wanted = if is_folder { &folders } else { &files };
+            if wanted.contains(name) || name == Path::new(SUMMARY) || is_unfinished(path) {
                 continue;
-            } else {
-                fs::remove_file(path)
-            };
+            }
+            let removed = if is_folder { fs::remove_dir_all(path) } else { fs::remove_file(path) };
             // Another build with the same settings may have been quicker.
             removed.or_else(|error| if path.exists() { Err(error) } else { Ok(()) })?;
         }

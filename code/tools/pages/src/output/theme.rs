@@ -124,11 +124,9 @@ mod tests {
     fn a_template_is_replaced_only_if_it_is_as_a_build_has_left_it() {
         let mine = "<meta name=\"author\" content=\"Me\">\n";
         let oldest = "{{#if (or (eq path \"a.md\"))}}\n<meta property=\"og:title\" content=\"A\">\n{{/if}}\n";
-        for old in [
-            oldest.to_owned(),
-            signed("old\n"),
-            crate::output::previews::template(&[], Some("https://example.org")),
-        ] {
+        let template = crate::output::previews::template(&[], Some("https://example.org"));
+        let unsigned = template.split_inclusive('\n').filter(|line| !line.contains("data-title"));
+        for old in [oldest.to_owned(), signed("old\n"), unsigned.collect()] {
             assert_eq!(built(&[(HEAD, &old)]).0, signed("new\n"));
             for edited in [mine.to_owned(), format!("{old}{mine}"), format!("{mine}{old}")] {
                 let (template, warned, _) = built(&[(HEAD, &edited)]);

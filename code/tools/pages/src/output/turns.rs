@@ -11,7 +11,7 @@ use std::{fs, io, process, thread};
 use anyhow::{Context as _, Result};
 use front::project::Project;
 
-use crate::cache::{self, has_ended};
+use crate::cache;
 use crate::output::pyodide::Source;
 use crate::output::settings::Settings;
 
@@ -71,6 +71,12 @@ fn is_in_the_way(claim: &Path, settings: &str) -> bool {
     }
     let (seconds, theirs) = text.split_once(' ').unwrap_or_default();
     theirs != settings && age < seconds.parse().unwrap_or(SHORT)
+}
+
+/// Returns whether a process is known to have ended. Only Unix tells.
+fn has_ended(process: u32) -> bool {
+    let probe = || process::Command::new("sh").args(["-c", &format!("kill -0 {process}")]).output();
+    cfg!(unix) && probe().is_ok_and(|probe| !probe.status.success())
 }
 
 /// Returns the process of mdBook. `cargo run` and `cargo book` have replaced themselves by this program.

@@ -55,7 +55,7 @@ pub(super) fn edits(page: &Document) -> Edits {
 
 fn place_of_section(section: &str) -> String {
     let theirs = SECTIONS.iter().find(|(ours, _)| *ours == section).and_then(|it| it.1);
-    let theirs = theirs.map(|it| format!(": {it}")).unwrap_or_default();
+    let theirs = theirs.map_or_default(|it| format!(": {it}"));
     format!("[The course of 2025/26](../introduction.md#editions){theirs}")
 }
 

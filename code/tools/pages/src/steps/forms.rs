@@ -69,7 +69,7 @@ fn of_questions(page: &Document) -> Edits {
             None => edits.insert(open.start + "<details".len(), " class=\"check\""),
             Some(classes) if classes.split_whitespace().any(|it| it == "check") => {}
             Some(classes) => {
-                let id = id.map(|id| format!(" id=\"{id}\"")).unwrap_or_default();
+                let id = id.map_or_default(|id| format!(" id=\"{id}\""));
                 edits.replace(open, format!("<details class=\"check {classes}\"{id}>"));
             }
         }

@@ -203,7 +203,7 @@ fn replaced(
 
 /// Returns the end of a command that gets this file as its input.
 fn redirection(input: Option<&Path>) -> String {
-    input.and_then(Path::file_name).map(|name| format!(" < {}", name.display())).unwrap_or_default()
+    input.and_then(Path::file_name).map_or_default(|name| format!(" < {}", name.display()))
 }
 
 /// Returns an id that is unique in the notebook, and stays when other runs are added to the page.

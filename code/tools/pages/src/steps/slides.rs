@@ -86,9 +86,7 @@ fn line(page: &Document) -> String {
         .find(|it| lecture.contains(&it.bytes.start) && it.target.contains("youtu"));
     format!(
         "{}{} · {}",
-        video
-            .map(|it| format!("<a href=\"{}\">Video</a> · ", literal(&it.target)))
-            .unwrap_or_default(),
+        video.map_or_default(|it| format!("<a href=\"{}\">Video</a> · ", literal(&it.target))),
         edition("2021/22", "2122/ConcDisSys/dist-sys-notes.pdf", older),
         edition("2025/26", "2526/ConcDisSys/", newer),
     )

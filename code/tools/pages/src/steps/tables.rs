@@ -22,7 +22,7 @@ pub type Tables = BTreeMap<String, String>;
 /// Makes the tables for which a page below `src/` has a place.
 pub fn of_page(outline: &Outline<'_>, page: &str) -> Tables {
     let base = "../".repeat(page.matches('/').count());
-    let terms = |page: &str| outline.pages.get(page).map(|it| it.terms.clone()).unwrap_or_default();
+    let terms = |page: &str| outline.pages.get(page).map_or_default(|it| it.terms.clone());
     let names = outline.pages.get(page).into_iter().flat_map(|it| &it.tables);
     let table = |name: &String| match &**name {
         "exercises" => Some(exercises(&outline.course, &Exercises::of(outline).list(), &base)),
@@ -120,7 +120,7 @@ fn sections(course: &Course, base: &str) -> String {
         let own = section.pages();
         let names: Vec<_> =
             algorithms.iter().filter(|it| own.contains(&it.1)).map(|it| it.0).collect();
-        let video = video.as_ref().map(|video| format!("[video]({video})")).unwrap_or_default();
+        let video = video.as_ref().map_or_default(|video| format!("[video]({video})"));
         let pages =
             [(title, page)].into_iter().chain(more.iter().map(|(title, page)| (title, page)));
         let links: Vec<_> = pages.map(|(title, page)| link(title, base, page, "")).collect();
@@ -152,7 +152,7 @@ fn algorithms(base: &str) -> String {
 /// Returns the index of the exercises. Each of the `own` ones follows the course's exercise with its number.
 fn exercises(course: &Course, own: &[OwnExercise], base: &str) -> String {
     let row = |number: Option<u32>, title: String, kind: &str, page: &str| {
-        let label = number.map(|number| number.to_string()).unwrap_or_default();
+        let label = number.map_or_default(|number| number.to_string());
         let section = cell(course.section_of(page).map_or("", Section::label));
         (
             number.unwrap_or(u32::MAX),
@@ -191,7 +191,7 @@ pub(crate) fn link_to(exercise: &OwnExercise, base: &str) -> String {
         &exercise.title,
         base,
         &exercise.page,
-        &number.map(|number| format!("exercise-{number}")).unwrap_or_default(),
+        &number.map_or_default(|number| format!("exercise-{number}")),
     )
 }
 

@@ -77,8 +77,7 @@ fn safe(title: &str) -> String {
 
 impl Document {
     fn of(chapter: Option<&Chapter>) -> Self {
-        let title =
-            chapter.map(|it| safe(&format!("{} {}", it.number, it.title))).unwrap_or_default();
+        let title = chapter.map_or_default(|it| safe(&format!("{} {}", it.number, it.title)));
         Self { number: chapter.map(|it| it.number), title, pages: Vec::new(), notes: Vec::new() }
     }
 

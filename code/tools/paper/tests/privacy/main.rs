@@ -43,7 +43,7 @@ impl Notebook {
         let book = format!(
             "[book]\nsrc = '.staged/mdbook'\n[build]\nextra-watch-dirs = ['src']\n\
              [preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n\
-             also-publish = ['place11/.well-known', 'place13/.nojekyll']\n\
+             also-publish = ['place13/.well-known', 'place13/.nojekyll']\n\
              [output.html]\ntheme = 'code/tools/book/theme'\n"
         );
         let fixture = Fixture::new(&[
@@ -238,6 +238,32 @@ fn a_site_has_every_marker_and_no_secret() {
 #[ignore = "needs mdBook and --thorough"]
 fn its_pdfs_have_no_secret_either() {
     search_the_site("paper pdf", 0);
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_page_is_prepared_for_its_readers() {
+    let notebook = Notebook::new(0);
+    let page = "{{#title A \"tab\"}}\n\n```rust\nprintln!(\"{}\", {{seed}});\n```\n\n\
+        <details class=\"solution\">zanswer</details>\n";
+    notebook.write("src/place5/a.md", page);
+    notebook.succeeds("mdbook build", &[("DISTSYS_SOLUTIONS", "hidden"), ("DISTSYS_SEED", "23")]);
+    let page = text_of(&notebook.root().join("book/place5/a.html"));
+    let main = page.split_once("<main>").unwrap().1.split_once("</main>").unwrap().0;
+    assert!(main.contains(", 23);") && !main.contains("zanswer"), "{main}");
+    assert!(main.contains("<script>"), "its Run button needs a script");
+    assert!(page.contains("data-title=\"A &quot;tab&quot;\""));
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_picture_that_cannot_be_drawn_stops_a_copy_with_hidden_solutions() {
+    let notebook = Notebook::new(0);
+    for page in ["{{#run}}\n", "```spacetime\nB receives m\n```\n"] {
+        notebook.write("src/place5/a.md", page);
+        let (succeeds, said) = notebook.run("mdbook build", &[("DISTSYS_SOLUTIONS", "hidden")]);
+        assert!(!succeeds && said.contains("a picture cannot be drawn"), "{said}");
+    }
 }
 
 #[test]

@@ -110,7 +110,6 @@ pub(crate) const PLACES: [Place; 22] = [
             (".git/objects/1a", "SECRET"),
             (".obsidian/a.json", "SECRET"),
             (".env", "SECRET"),
-            (".well-known/a", "MARKER"),
             ("tool/target/debug/a.d", "SECRET"),
         ],
     },
@@ -126,7 +125,12 @@ pub(crate) const PLACES: [Place; 22] = [
     },
     Place {
         summary: "",
-        files: &[("a.markdown", "%%SECRET%%"), ("a.txt", "PRIVATESECRET"), (".nojekyll", "MARKER")],
+        files: &[
+            ("a.markdown", "%%SECRET%%"),
+            ("a.txt", "PRIVATESECRET"),
+            (".nojekyll", "MARKER"),
+            (".well-known/a", "MARKER"),
+        ],
     },
     Place {
         summary: "",

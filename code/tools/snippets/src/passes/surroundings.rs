@@ -158,7 +158,7 @@ fn files(project: &Project) -> Vec<shell::File> {
     let all = WalkDir::new(project.root()).follow_links(true).sort_by_file_name();
     let entries = all.into_iter().filter_entry(|entry| entry.depth() == 0 || counts(entry));
     let described = |entry: DirEntry| {
-        let file = entry.metadata().ok().filter(fs::Metadata::is_file)?;
+        let file = entry.metadata().ok().filter(walkdir::Metadata::is_file)?;
         Some((entry.into_path(), file.modified().ok(), file.len()))
     };
     entries.flatten().filter_map(described).collect()

@@ -11,7 +11,6 @@ use distsys::sim::{Fault, What};
 
 /// The first stand-in, and how many there are: ideographs, which `{:?}` writes as they are.
 const FIRST: u32 = 0x4E00;
-#[allow(dead_code, reason = "Rust 1.88 overlooks its use in a constant assertion")]
 pub(super) const ROOM: usize = 0x5000;
 
 /// Returns the number of the edit that inserted this stand-in.

@@ -219,10 +219,10 @@ fn a_file_is_named_once_even_if_git_tracks_it_already() {
 #[ignore = "needs git"]
 fn the_record_does_not_name_a_copy_that_git_ignores() {
     let fixture =
-        repository(&[("v/a.md", ""), ("v/ex/main.py", "glob('*.key')"), ("v/ex/SECRET.key", "")]);
+        repository(&[("v/a.md", ""), ("v/ex/main.py", "glob('*.key')"), ("v/ex/marks.key", "")]);
     write(&fixture, "src/.gitignore", "*.key\n");
     import(&fixture, "v");
-    assert!(fixture.project().src().join("v/ex/SECRET.key").exists());
+    assert!(fixture.project().src().join("v/ex/marks.key").exists());
     let commit = staged(&fixture);
-    assert!(commit.contains("\"ex/main.py\"") && !commit.contains("SECRET"), "{commit}");
+    assert!(commit.contains("\"ex/main.py\"") && !commit.contains("marks"), "{commit}");
 }

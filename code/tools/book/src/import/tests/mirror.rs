@@ -66,7 +66,8 @@ fn a_commit_gets_no_comment_of_an_original() {
 #[ignore = "needs git"]
 fn a_page_that_is_gone_or_private_leaves_the_summary_and_the_next_commit() {
     let page = format!("{NOTE}![](scan.png)\n");
-    let changes: [(&str, &dyn Fn(&Fixture)); 7] = [
+    type Change<'a> = &'a dyn Fn(&Fixture);
+    let changes: [(&str, Change<'_>); 7] = [
         ("deleted", &|fixture| fs::remove_file(fixture.project().root().join("v/x/a.md")).unwrap()),
         ("tagged", &|fixture| write(fixture, "v/x/a.md", format!("#private SECRET\n{page}"))),
         ("marked", &|fixture| write(fixture, "v/x/a.md", format!("{DRAFT}SECRET {page}"))),

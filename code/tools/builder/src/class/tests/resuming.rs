@@ -104,5 +104,5 @@ fn a_grading_locks_its_folder() {
     let desk = desk();
     let output = Output::open(&desk.at("class"), None).unwrap();
     let journal = File::open(output.cache().join("tables.txt")).unwrap();
-    assert!(!fs4::fs_std::FileExt::try_lock_exclusive(&journal).unwrap());
+    assert!(matches!(journal.try_lock(), Err(fs::TryLockError::WouldBlock)));
 }

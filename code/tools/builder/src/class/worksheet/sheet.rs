@@ -29,7 +29,7 @@ pub(super) struct Member {
 impl Member {
     /// Returns the line about this student in a list.
     pub(super) fn line(&self, remark: Option<&str>) -> String {
-        let remark = remark.map(|it| format!(": {it}")).unwrap_or_default();
+        let remark = remark.map_or_default(|it| format!(": {it}"));
         format!("{} ({}){remark}", self.name, self.id)
     }
 }

@@ -65,7 +65,7 @@ fn repaired(mut accesses: Vec<Access<u8, u32>>, draws: &mut Draws) -> Vec<Access
         }
     }
     for access in &mut accesses {
-        let all = written.get(&access.key).map(Vec::as_slice).unwrap_or_default();
+        let all = written.get(&access.key).map_or_default(Vec::as_slice);
         if let What::Read(Some(value)) = access.what
             && !all.contains(&value)
             && draws.below(64) > 0

@@ -26,7 +26,7 @@ fn refused(text: &str, format: Format) -> String {
 fn event_texts(log: &Log) -> Vec<String> {
     let tell = |event: &Event| {
         let Event { line, process, kind, f, key, value } = event;
-        let key = key.as_ref().map(|key| format!("{key} ")).unwrap_or_default();
+        let key = key.as_ref().map_or_default(|key| format!("{key} "));
         format!("{line}: {process} {kind} {f} {key}{value}")
     };
     log.events.iter().map(tell).collect()

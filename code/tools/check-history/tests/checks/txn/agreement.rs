@@ -31,7 +31,7 @@ pub(crate) fn sample(store: Store, draws: &mut Draws) -> History {
         let action = action(store, staleness, &mut states, draws);
         history[who].actions.push(action);
         clock += 1 + draws.below(2) as u64;
-        history[who].returned = Some(clock).filter(|_| left == 0);
+        history[who].returned = (left == 0).then_some(clock);
     }
     for transaction in &mut history {
         if transaction.outcome == Outcome::Unknown {

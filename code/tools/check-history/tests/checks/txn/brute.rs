@@ -147,7 +147,7 @@ pub(crate) fn values(actions: &[Action<u32, u32>], key: u32) -> Vec<u32> {
 }
 
 fn under(state: &State, key: u32) -> &[u32] {
-    state.get(&key).map(Vec::as_slice).unwrap_or_default()
+    state.get(&key).map_or_default(Vec::as_slice)
 }
 
 fn write(store: Store, mut state: State, (key, value): (u32, u32)) -> State {

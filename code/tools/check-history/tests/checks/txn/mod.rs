@@ -41,8 +41,7 @@ fn at_once(texts: &[Keys]) -> Vec<Transaction<String, u32>> {
     let mut transactions: Vec<_> = texts.iter().map(|text| transaction(text, 0)).collect();
     for (place, transaction) in (0..).zip(&mut transactions) {
         transaction.invoked = place;
-        transaction.returned =
-            Some(all + place).filter(|_| transaction.outcome != Outcome::Unknown);
+        transaction.returned = (transaction.outcome != Outcome::Unknown).then_some(all + place);
     }
     transactions
 }

@@ -264,11 +264,7 @@ fn an_exercise_is_found_by_its_directive_its_folder_or_its_page() {
     ];
     let found: Vec<_> = asked(&files, |project, exercises| {
         let line = |own: &OwnExercise| {
-            format!(
-                "{}: {}",
-                own.name,
-                own.runs.first().map(|run| shown(project, run)).unwrap_or_default()
-            )
+            format!("{}: {}", own.name, own.runs.first().map_or_default(|run| shown(project, run)))
         };
         exercises.list().iter().map(line).collect()
     });

@@ -117,7 +117,7 @@ impl OwnFolders {
 
     fn with_home(near: &[&Path], home: Option<&Path>) -> Self {
         let near = near.iter().flat_map(|folder| spellings(folder)).collect();
-        Self { near, home: home.map(spellings).unwrap_or_default() }
+        Self { near, home: home.map_or_default(spellings) }
     }
 
     pub(super) fn removed_from(&self, text: &str) -> String {

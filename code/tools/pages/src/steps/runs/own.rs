@@ -16,13 +16,10 @@ use super::cargo;
 use super::interpreter::Python;
 use super::limits::{self, Setting};
 use super::output::Output;
-use crate::cache::{self, Cache, Lock};
+use crate::cache::{self, Cache};
 use crate::index::exercises::{Needs, Program};
 use crate::paths::with_slashes;
 use last_run::{Inputs, LastRun};
-
-/// A program's time does not count while it waits for a processor, so a run may last this many times its limit.
-const SLOWEST: u32 = 3;
 
 /// A run of an owner's program on a page.
 #[derive(Debug)]
@@ -108,7 +105,8 @@ impl OwnRun<'_> {
         let scratch = project.target().join(cache::FOLDER).join("programs").join(name);
         // A program that writes a file makes the server start another build, which must wait for this run's result.
         let _alone = fs::create_dir_all(&scratch)
-            .and_then(|()| Lock::take(&scratch.join("lock"), limit * SLOWEST))
+            .and_then(|()| fs::File::create(scratch.join("lock")))
+            .and_then(|file| file.lock().map(|()| file))
             .with_context(|| scratch.display().to_string())?;
         let record =
             scratch.join(cache::hash(&[&format!("{self:?} {limit:?}"), &self.interpreter()]));

@@ -119,7 +119,7 @@ impl Network {
 
     /// Applies a change, and adds its event and its lines to the sketch.
     pub(super) fn change(&mut self, change: &Change, sketch: &mut Sketch) -> Result<(), String> {
-        let before = self.0.last().map(|(_, links)| links.clone()).unwrap_or_default();
+        let before = self.0.last().map_or_default(|(_, links)| links.clone());
         let links = changed(before.clone(), change, &sketch.nodes);
         let (old, new) = (gaps(&before), gaps(&links));
         let (more, fewer) = if change.heals { (&old, &new) } else { (&new, &old) };
