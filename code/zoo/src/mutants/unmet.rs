@@ -134,7 +134,7 @@ const STORES: &[Mutant] = mutants! {
             - "ctx.indicate(Holds { key, values });"
             + "if self.records.contains_key(&key) { ctx.indicate(Holds { key, values }); }";
         "entropy-unknown-key-removed" breaks "shared_map::no_creation": "a key that was never written is reported as removed",
-            - "map(Register::values).unwrap_or_default()" + "map_or(vec![None], Register::values)";
+            - "map_or_default(Register::values)" + "map_or(vec![None], Register::values)";
         "entropy-write-unacknowledged" breaks "shared_map::overwritten": "a node does not indicate its own write",
             - "self.merge(key.clone(), &record, ctx);"
             + "ctx.store((key.clone(), record.clone())); self.records.insert(key.clone(), record.clone());";
