@@ -18,7 +18,7 @@ pub(super) fn run(
     selection: &Selection,
     hashes: &mut Hashes,
 ) -> Result<()> {
-    let (project, folder) = (import.project, import.copy(""));
+    let (project, folder) = (import.project, import.project.src().join(&import.name));
     if !folder.exists() && !selection.files.iter().any(|file| is_page(file)) {
         bail!("{} has no page: a page's name ends in .md", import.from.display());
     }

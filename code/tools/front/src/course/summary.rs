@@ -172,6 +172,13 @@ fn links_in(line: &str) -> usize {
     line.split("<!--").next().unwrap_or_default().matches("](").count()
 }
 
+fn without_comments(title: &str) -> String {
+    let mut parts = title.split("<!--");
+    let start = parts.next().unwrap_or_default();
+    let after_comments = parts.map(|part| part.split_once("-->").map_or(part, |(_, rest)| rest));
+    std::iter::once(start).chain(after_comments).collect()
+}
+
 fn is_rule(line: &str) -> bool {
     let signs = line.replace(' ', "");
     signs.len() >= 3 && ['-', '*', '_'].iter().any(|sign| signs.trim_matches(*sign).is_empty())
@@ -212,7 +219,7 @@ fn link(text: &str) -> Option<Entry> {
     };
     let page = clean(Path::new(&decoded(target))).display().to_string().replace('\\', "/");
     Some(Entry {
-        title: plain(title.trim()),
+        title: plain(without_comments(title).trim()),
         markdown: Some(title.into()),
         page: Some(page).filter(|page| !page.is_empty()),
         ..Entry::default()
@@ -227,7 +234,7 @@ mod tests {
     fn entries_are_nested_and_numbered_as_in_the_sidebar() {
         let text = "\u{feff}# Summary\r\n[A](./a.md)\r\n\n* [B]()\n\t* [C `x`](<c d.md>) \n\
                     \t\t1. [D](d%20(1).md \"title\")\n<!--\n- [No](no.md)\n-->\n\t* [E](e.md)\n\n\
-                    # Part\n\n- [F](f.md)\n - [G](g.md)\n\n---\n[H](h.md)\n";
+                    # Part\n\n- [F<!-- no -->](f.md)\n - [G](g.md)\n\n---\n[H](h.md)\n";
         let items = parse(text).unwrap();
         let line = |it: &Entry| {
             format!("{:?} {} {}", it.number, it.title, it.page.as_deref().unwrap_or("-"))

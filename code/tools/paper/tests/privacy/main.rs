@@ -267,12 +267,13 @@ fn a_picture_that_cannot_be_drawn_stops_a_copy_with_hidden_solutions() {
 }
 
 #[test]
-#[ignore = "needs mdBook"]
+#[ignore = "needs mdBook and Python"]
 fn a_failed_build_leaves_the_earlier_site() {
     let notebook = Notebook::new(0);
     notebook.succeeds("paper build", &[]);
     let site = notebook.texts("code/target/book");
-    notebook.write("src/place5/a.md", "{{#run gone.py}}\n");
+    notebook.write("src/place5/a.md", "{{#run main.py}}\n");
+    notebook.write("src/place5/main.py", "raise SystemExit(1)");
     assert!(!notebook.run("paper build", &[]).0);
     assert!(notebook.texts("code/target/book") == site);
 }
