@@ -13,7 +13,7 @@ use pages::index::public::{Commit, Names, Reason, text_in};
 
 use super::{files_below, listed_in};
 
-pub(super) const CAUTION: &str = "The import knows only the marks of privacy that the manual lists under \"What stays private\". It has not judged what these pages say.";
+pub(super) const CAUTION: &str = "The import cannot tell what a page is about, so read this list.";
 
 pub(super) const FILES: &str =
     "New files that a commit gets, unless you move them out or git ignores them:";

@@ -44,7 +44,7 @@ const LOADER: &str = include_str!("runs/loader.js");
 const OPENING: &str = "<!-- run -->";
 
 /// Starts the HTML that stands in the place of a run that cannot be drawn.
-pub const FAILED_RUN: &str = "<div class=\"run run-mistake\"><p>";
+pub const FAILED_RUN: &str = "<div class=\"run run-mistake\">";
 
 kept!(Drawn { html, has_lab });
 
@@ -230,7 +230,7 @@ fn complaint(problem: &Problem) -> String {
     let output = output.lines().map(escape).collect::<Vec<_>>().join("&#10;");
     let output =
         if output.is_empty() { output } else { format!("<pre tabindex=\"0\">{output}</pre>") };
-    format!("{FAILED_RUN}<strong>{}</strong></p>{output}</div>", escape(first))
+    format!("{FAILED_RUN}<p><strong>{}</strong></p>{output}</div>", escape(first))
 }
 
 #[cfg(test)]

@@ -274,7 +274,8 @@ fn a_failed_build_leaves_the_earlier_site() {
     let site = notebook.texts("code/target/book");
     notebook.write("src/place5/a.md", "{{#run main.py}}\n");
     notebook.write("src/place5/main.py", "raise SystemExit(1)");
-    assert!(!notebook.run("paper build", &[]).0);
+    let (succeeds, said) = notebook.run("paper build", &[]);
+    assert!(!succeeds && said.contains("still has the earlier site"), "{said}");
     assert!(notebook.texts("code/target/book") == site);
 }
 
