@@ -60,6 +60,10 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     if !is_inside {
         refuse_taken(project, &name)?;
     }
+    // An empty folder may be a drive that is not mounted, so it must not withdraw everything.
+    if !files_below(&from, &mut Vec::new())?.iter().any(|file| is_page(file)) {
+        bail!("{} has no page: a page's name ends in .md", from.display());
+    }
     // Nothing is copied unless git can be asked which of it a commit would get.
     Commit::of(&project.src())?;
     let (before, old) = (listed_in(project, &name)?, HeldBack::read(project.root())?);
@@ -70,7 +74,7 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
 
     // Private pages may have been copied before a failure.
     let record = out_of_git::update(project, &name, (old, ignored), &mut report)?;
-    note_folder(project, &name, before.is_empty(), &record)?;
+    note_private_pages(project, &name, &record)?;
     report.extend(marked::keep_from_git(project).err().map(|error| format!("warning: {error:#}")));
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
@@ -128,9 +132,15 @@ impl Import<'_> {
     /// Adds the new `public` pages to SUMMARY.md.
     fn list(&mut self, public: &BTreeSet<String>) -> Result<()> {
         let (project, name, src) = (self.project, &self.name, self.project.src());
-        let Some(root) = tree::read(project, name, public, &mut self.report)? else {
+        let read = || tree::read(project, name, public, &mut self.report);
+        let Some(root) = src.join(name).exists().then(read).transpose()?.flatten() else {
             return self.refuse_empty();
         };
+        // A folder without a listed page is new, so this comes first in case of an interruption.
+        let mut imported = Imported::read(project)?;
+        let keys = imported.0.entry(name.clone()).or_default();
+        keys.entry(PLAIN_BLOCKS_ARE_TEXT.into()).or_insert(self.listed()?.is_empty());
+        imported.write(project)?;
         let before = listed_pages(project).map_err(Error::msg)?;
         let old = change_summary(project, |old| summary::with(old, &root))?;
         let retitled = summary::with_other_titles(&old, &root).join(", src/");
@@ -156,10 +166,7 @@ impl Import<'_> {
         if Imported::read(self.project)?.0.contains_key(&self.name) || !self.listed()?.is_empty() {
             return Ok(());
         }
-        let has_pages = self.copies()?.iter().any(|file| is_page(file));
-        let why =
-            if has_pages { "none of its pages is public" } else { "a page's name ends in .md" };
-        bail!("src/{} has no page to list: {why}", self.name);
+        bail!("src/{} has no page to list: none of its pages is public", self.name);
     }
 
     /// Returns the pages of this folder that SUMMARY.md lists.
@@ -229,14 +236,10 @@ fn names_anew(project: &Project, name: &str) -> Result<Names> {
     Ok(Names::with_record(project.root(), record.outside(out_of_git::scope(&record, name))))
 }
 
-/// Records `src/name` as imported, once it has a listed page. A folder that `is_new` gets today's rules.
-fn note_folder(project: &Project, name: &str, is_new: bool, record: &HeldBack) -> Result<()> {
+/// Tells clones whether an imported folder `src/name` has pages that they lack.
+fn note_private_pages(project: &Project, name: &str, record: &HeldBack) -> Result<()> {
     let mut imported = Imported::read(project)?;
-    if !imported.0.contains_key(name) && listed_in(project, name)?.is_empty() {
-        return Ok(());
-    }
-    let keys = imported.0.entry(name.into()).or_default();
-    keys.entry(PLAIN_BLOCKS_ARE_TEXT.into()).or_insert(is_new);
+    let Some(keys) = imported.0.get_mut(name) else { return Ok(()) };
     // Another computer may have private pages that this one lacks.
     *keys.entry(HAS_PRIVATE_PAGES.into()).or_default() |=
         record.pages.iter().any(|page| Path::new(page).starts_with(name));

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 use front::files::{is_unfinished, update};
 use pages::index::public::held_back::make_private_folder;
 use pages::paths::PRIVATE_ATTACHMENTS;
@@ -19,9 +19,6 @@ pub(super) fn run(
     hashes: &mut Hashes,
 ) -> Result<()> {
     let (project, folder) = (import.project, import.project.src().join(&import.name));
-    if !folder.exists() && !selection.files.iter().any(|file| is_page(file)) {
-        bail!("{} has no page: a page's name ends in .md", import.from.display());
-    }
     for file in import.copies()?.iter().filter(|file| is_unfinished(file.as_ref())) {
         fs::remove_file(import.copy(file)).with_context(|| import.below_src(file))?;
     }

@@ -9,7 +9,7 @@ use front::project::Project;
 use notes::dialects::FrontMatter;
 use pages::index::public::{Names, reason_for_page, text_in};
 
-use super::record::Hashes;
+use super::record::{self, Hashes};
 use super::settings::Settings;
 use super::{Import, doubts, files_below, is_page, named, names_anew, sites};
 
@@ -54,7 +54,7 @@ impl Signs {
         let some_opt_in = pages.iter().any(|(_, front_matter, _)| front_matter.opts_in());
         let selects =
             !is_for_all && (settings.select() || some_opt_in || recorded(project).contains(name));
-        record(project, name, selects)?;
+        note(project, name, selects)?;
         for (page, front_matter, text) in pages {
             let opts_in = front_matter.opts_in();
             let is_selected = opts_in || settings.include(&page);
@@ -76,8 +76,12 @@ impl Signs {
     /// Adds the pages that the owner has written among the copies.
     pub(super) fn add_own_pages(&mut self, import: &Import<'_>, hashes: &Hashes) -> Result<()> {
         let mut names = names_anew(import.project, &import.name)?;
+        let copies = record::all_copies(import.project)?;
         for page in import.copies()?.into_iter().filter(|file| is_page(file)) {
-            if hashes.contains_key(&page) || import.from.join(&page).exists() {
+            if hashes.contains_key(&page)
+                || copies.contains(&import.below_src(&page))
+                || import.from.join(&page).exists()
+            {
                 continue;
             }
             let text = text_in(&import.copy(&page)).unwrap_or_default();
@@ -126,7 +130,7 @@ fn recorded(project: &Project) -> BTreeSet<String> {
 }
 
 /// Notes whether the pages of `src/name` opt in.
-fn record(project: &Project, name: &str, selects: bool) -> Result<()> {
+fn note(project: &Project, name: &str, selects: bool) -> Result<()> {
     let mut names = recorded(project);
     let has_changed = if selects { names.insert(name.into()) } else { names.remove(name) };
     if has_changed {

@@ -23,7 +23,7 @@ pub type Ask<'a> = dyn FnMut(&str, &[&str]) -> Result<bool> + 'a;
 pub enum Consent<'a> {
     /// The owner is asked about each folder.
     Asked(&'a mut Ask<'a>),
-    /// The owner has said yes to all, and takes back earlier refusals.
+    /// The owner says yes to all that they have not refused before.
     All,
     /// Nobody can be asked, so these pages stay private.
     Nobody,
@@ -48,9 +48,6 @@ pub(super) fn accepted(
 ) -> Result<BTreeSet<String>> {
     let (project, old) = (import.project, recorded(import.project));
     let mut record = old.clone();
-    if matches!(consent, Consent::All) {
-        record.retain(|line| !line.starts_with(&import.below_src("")));
-    }
     let [mut accepted, mut refused, mut unanswered] = <[BTreeSet<String>; 3]>::default();
     for (folder, mut pages) in by_folder(import, new.keys())? {
         let is_refused = |page: &mut String| is_refused(&record, &import.below_src(page));

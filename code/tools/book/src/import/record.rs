@@ -1,10 +1,10 @@
 //! The hash of each file as it was last imported, which distinguishes an edit of the copy from one of the original.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
 use front::files::update as update_file;
 use front::project::Project;
 use pages::index::public::Names;
@@ -33,15 +33,44 @@ pub(super) fn update<T>(
     folder: &Path,
     work: impl FnOnce(&mut Hashes) -> Result<T>,
 ) -> Result<T> {
-    let (mut all, public) = read(project)?;
+    let (mut all, mut public) = read(project)?;
+    let key = key_of(project, folder)?;
+    for old in earlier_places(project, &all, &key)? {
+        for record in [&mut all, &mut public] {
+            let hashes = record.remove(&old).unwrap_or_default();
+            record.entry(key.clone()).or_default().extend(hashes);
+        }
+    }
     // This import's announcement will replace any earlier one.
     write(project, all.clone(), &public)?;
-    let result = work(all.entry(key_of(project, folder)?).or_default());
+    let result = work(all.entry(key).or_default());
     write(project, all, &public)?;
     if project.root().join(ANNOUNCED).exists() {
         fs::remove_file(project.root().join(ANNOUNCED)).context(ANNOUNCED)?;
     }
     result
+}
+
+/// Returns the keys under which a folder was imported before it moved. Fails if another folder has its
+/// name, because one copy cannot mirror both.
+fn earlier_places(project: &Project, all: &Record, key: &str) -> Result<Vec<String>> {
+    if all.contains_key(key) {
+        return Ok(Vec::new());
+    }
+    let namesakes: Vec<_> = all.keys().filter(|other| name_of(other) == name_of(key)).collect();
+    if let Some(other) = namesakes.iter().find(|other| project.root().join(other).exists()) {
+        bail!(
+            "src/{} is the copy of {other}: give one of the two folders another name",
+            name_of(key)
+        );
+    }
+    Ok(namesakes.into_iter().cloned().collect())
+}
+
+/// Returns the copies that any import has made, by their paths below `src/`.
+pub(super) fn all_copies(project: &Project) -> Result<BTreeSet<String>> {
+    let all = read(project)?.0;
+    Ok(all.iter().flat_map(|(key, hashes)| hashes.keys().map(|file| copy_of(key, file))).collect())
 }
 
 /// Notes the hashes that some copies are about to get, in case the import never stores its record.
@@ -60,7 +89,11 @@ fn key_of(project: &Project, folder: &Path) -> Result<String> {
 
 /// Returns the path below `src/` of the copy of a file in the folder with this key.
 fn copy_of(key: &str, file: &str) -> String {
-    format!("{}/{file}", key.rsplit('/').next().unwrap_or(key))
+    format!("{}/{file}", name_of(key))
+}
+
+fn name_of(key: &str) -> &str {
+    key.rsplit('/').next().unwrap_or(key)
 }
 
 /// Leaves in the committed record only those files of `src/name` whose copies are neither held back nor ignored.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use anyhow::{Context as _, Result};
+use pages::index::public::text_in;
 
 use super::opting_in::Signs;
 use super::record::{Hashes, hash};
@@ -81,7 +82,12 @@ fn rename(import: &mut Import<'_>, orphan: &str, page: &str, hashes: &mut Hashes
     fs::create_dir_all(import.copy(page).with_file_name(""))
         .and_then(|()| fs::rename(import.copy(orphan), import.copy(page)))
         .with_context(|| format!("cannot rename src/{old}"))?;
-    change_summary(import.project, |text| summary::renamed(text, &old, &new))?;
+    // The old name may have been the page's heading too, and then that is still its title.
+    let text = text_in(&import.copy(page)).unwrap_or_default();
+    let (by_name, title) = (tree::title(&new, ""), tree::title(&new, &text));
+    change_summary(import.project, |text| {
+        summary::retitled(&summary::renamed(text, &old, &new), &new, &by_name, &title)
+    })?;
     // A page that is merely similar may be a different note, so it must not replace the copy.
     let original = hash(&original::for_copy(&import.from.join(page))?);
     let imported = hashes.remove(orphan).filter(|imported| *imported == original);

@@ -193,14 +193,6 @@ fn a_note_is_updated_only_if_its_copy_is_as_it_was_imported() {
 }
 
 #[test]
-fn another_folder_of_the_same_name_replaces_nothing() {
-    let fixture = imported();
-    write(&fixture, "other/v/a.md", "another note");
-    assert!(import(&fixture, "other/v").0.contains("not replaced"));
-    assert_eq!(read(&fixture, "src/v/a.md"), NOTE);
-}
-
-#[test]
 fn a_renamed_note_keeps_its_line_and_its_edits() {
     let longer = format!("{NOTE}More.\n");
     for (original, copy, line, wanted) in [

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result, ensure};
 use front::course::{is_of_the_course, listed_pages};
@@ -139,7 +139,8 @@ fn remove(import: &Import<'_>, file: &str, is_the_last: bool) -> Result<()> {
     let copy = import.copy(file);
     if is_the_last {
         make_private_folder(import.project)?;
-        replace(&import.project.root().join(KEPT).join(import.below_src(file)), fs::read(&copy)?)?;
+        let place = import.project.root().join(KEPT).join(import.below_src(file));
+        replace(&unused_name(&place), fs::read(&copy)?)?;
     }
     fs::remove_file(&copy)?;
     // Only an empty folder can be removed.
@@ -147,6 +148,17 @@ fn remove(import: &Import<'_>, file: &str, is_the_last: bool) -> Result<()> {
         let _ = fs::remove_dir(import.copy("").join(folder));
     }
     Ok(())
+}
+
+/// Returns this path, or else the first of `name (2).md`, `name (3).md` and so on that is free.
+fn unused_name(path: &Path) -> PathBuf {
+    let (stem, mut free, mut number) = (path.file_stem().unwrap_or_default(), path.to_owned(), 1);
+    while free.exists() {
+        number += 1;
+        free = path.with_file_name(format!("{} ({number})", stem.display()));
+        free.add_extension(path.extension().unwrap_or_default());
+    }
+    free
 }
 
 /// Fails if an edited copy in `src/name` publishes what its original now has in a comment. Only the

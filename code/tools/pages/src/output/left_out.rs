@@ -22,21 +22,35 @@ pub(super) fn note(
 ) -> Result<Option<String>> {
     let project = &publication.project;
     let all = Inventory::of(&project.src(), "");
+    let has_copies =
+        |path: &str| path.ends_with('/') && copies.keys().any(|file| file.starts_with(path));
     let mut lines = Vec::new();
     for page in all.pages.iter().filter(|page| !has_page(page)) {
         let why = publication.private.get(page).map(|reason| reason.in_words());
         lines.push((page, why.unwrap_or("because SUMMARY.md does not list it")));
     }
     let others = all.files.iter().chain(&all.dotted).chain(&all.of_tools);
-    let is_out =
-        |file: &&String| !copies.contains_key(*file) && !is_shipped(file) && *file != ALIAS;
-    lines.extend(others.filter(is_out).map(|file| (file, "because no public page uses it")));
+    let is_copied = |path: &String| match path.strip_suffix('/') {
+        Some(folder) if has_copies(path) => {
+            let inner = Inventory::of(&project.src(), folder);
+            let mut all =
+                [inner.pages, inner.files, inner.dotted, inner.of_tools].into_iter().flatten();
+            all.all(|file| copies.contains_key(&file))
+        }
+        _ => copies.contains_key(path),
+    };
+    let is_out = |path: &&String| !is_copied(path) && !is_shipped(path) && *path != ALIAS;
+    lines.extend(
+        others
+            .filter(is_out)
+            .map(|file| (file, "because no public page links to it, or shows it whole")),
+    );
     lines.sort();
 
     let mut list = String::new();
     for (path, why) in &lines {
-        let has_copies = path.ends_with('/') && copies.keys().any(|file| file.starts_with(*path));
-        let why = if has_copies { "apart from the files that are used or named" } else { why };
+        let why =
+            if has_copies(path) { "apart from the files that are used or named" } else { why };
         let _ = writeln!(list, "src/{path}\t{why}");
     }
     let file = project.target().join(FILE);

@@ -222,6 +222,7 @@ fn search_the_site(command: &str, seed: u64) {
     for line in ["src/place12/unused.pdf\t", "src/place0/zsecret0x.md\tbecause of front matter"] {
         assert!(list.contains(line), "{list}");
     }
+    assert!(!list.contains(".well-known") && list.contains(".demo/\tapart from"), "{list}");
     let mut after = notebook.texts("src");
     // There is no repository that could hold the rules for git.
     after.remove("src/.gitignore");

@@ -182,7 +182,8 @@ fn a_refused_folder_stays_private_until_the_owner_changes_their_mind() {
     write(&fixture, "own/private/declined.txt", "v/*.md\r\nv/Work/f.md\r\n");
     assert_eq!(asked("v/Home"), ["v/Home: b.md", "v/Home/x: c.md"]);
     run(project, &from, Consent::All).unwrap();
-    assert_eq!(listed_in(project, "v").unwrap().len(), 6);
+    let listed = Vec::from_iter(listed_in(project, "v").unwrap());
+    assert_eq!(listed, ["v/Home/b.md", "v/Work/d.md", "v/Work/e.md"], "a no outlasts --all");
 }
 
 #[test]

@@ -117,6 +117,7 @@ fn an_edited_copy_stays_and_is_unlisted_only_if_its_original_is_private() {
         write(&fixture, "src/v/a.md", &mine);
         fs::remove_file(fixture.project().root().join("v/a.md")).unwrap();
         write(&fixture, place, text);
+        write(&fixture, "v/other.md", DRAFT);
         for _ in 0..2 {
             let report = import(&fixture, "v").0;
             assert_eq!(!listed(&fixture).is_empty(), stays_listed, "{place}: {report}");
@@ -160,4 +161,55 @@ fn a_picture_stays_for_an_edited_page_unless_it_has_a_successor() {
     let pictures =
         ["p.png", "img/p.png", "q.png"].map(|file| has(&fixture, &format!("src/v/{file}")));
     assert_eq!(pictures, [false, true, true]);
+}
+
+#[test]
+fn another_folder_of_the_same_name_and_an_emptied_one_are_refused() {
+    let fixture = imported();
+    let refusal = |folder: &str| {
+        agreeing(fixture.project(), &fixture.project().root().join(folder)).unwrap_err().to_string()
+    };
+    write(&fixture, "other/v/a.md", "another note");
+    assert!(refusal("other/v").starts_with("src/v is the copy of v:"));
+    fs::remove_file(fixture.project().root().join("v/a.md")).unwrap();
+    assert!(refusal("v").contains("has no page"));
+    assert_eq!(
+        (listed(&fixture), read(&fixture, "src/v/a.md")),
+        (vec!["v/a.md".into()], NOTE.into())
+    );
+}
+
+#[test]
+fn a_folder_that_has_moved_is_still_mirrored() {
+    let fixture = notebook(&[("v/a.md", NOTE), ("v/b.md", "old")]);
+    import(&fixture, "v");
+    fs::remove_dir_all(fixture.project().root().join("v")).unwrap();
+    write(&fixture, "moved/v/b.md", "new");
+    import(&fixture, "moved/v");
+    assert_eq!(
+        (listed(&fixture), read(&fixture, "src/v/b.md")),
+        (vec!["v/b.md".into()], "new".into())
+    );
+    assert!(!read(&fixture, "own/imports.json").contains("\"v\""));
+}
+
+#[test]
+fn a_withdrawn_copy_replaces_no_earlier_one() {
+    let fixture = imported();
+    for text in ["first", "second"] {
+        write(&fixture, "v/v1.2.md", text);
+        import(&fixture, "v");
+        fs::remove_file(fixture.project().root().join("v/v1.2.md")).unwrap();
+        import(&fixture, "v");
+    }
+    let kept = |name| read(&fixture, &format!("own/private/withdrawn/v/{name}"));
+    assert_eq!(["v1.2.md", "v1.2 (2).md"].map(kept), ["first", "second"]);
+}
+
+#[test]
+fn a_renamed_page_keeps_the_title_of_its_heading() {
+    let fixture = notebook(&[("v/Raft.md", "# Raft\n")]);
+    import(&fixture, "v");
+    rename(&fixture, "v/Raft.md", "v/week-6.md");
+    assert!(import(&fixture, "v").1.contains("[Raft](v/week-6.md)"));
 }

@@ -18,7 +18,6 @@ use super::{Inventory, Names, Publication, Reason, reason_for_page};
 use crate::index::exercises::{Code, Exercises};
 use crate::index::outline::Outline;
 use crate::paths::{folded, text_in};
-use crate::read::Reading;
 
 /// The decision on an owner's files that are not pages.
 #[derive(Debug, Default)]
@@ -76,8 +75,7 @@ impl<'a> Users<'a> {
             if outline.pages.contains_key(page) {
                 BTreeSet::extend(&mut public_folders, folders);
                 uses.add(cache.get(&format!("uses of {page}"), &[], || {
-                    let Reading { whole, published, .. } = &*outline.reader.page(page)?;
-                    Ok(Uses::of(vault, whole, published))
+                    Ok(Uses::of_public(vault, &*outline.reader.page(page)?))
                 })?);
                 continue;
             }

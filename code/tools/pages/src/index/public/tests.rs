@@ -106,6 +106,19 @@ fn of_two_files_with_one_name_only_the_one_that_a_private_page_links_to_is_priva
 }
 
 #[test]
+fn a_file_that_the_visible_text_includes_is_never_private() {
+    let page =
+        "{{#include a.txt}} {{#include empty.txt}}\n\n%%\n{{#include b.txt}}\nempty.txt\n%%\n";
+    let notebook = [
+        ("src/a.md", page),
+        ("src/a.txt", "a <!-- x -->"),
+        ("src/empty.txt", ""),
+        ("src/b.txt", "b"),
+    ];
+    assert_eq!(private(&notebook), ["b.txt"]);
+}
+
+#[test]
 fn a_doubt_stops_the_build_with_its_file_and_line() {
     for (file, text, expected) in [
         (

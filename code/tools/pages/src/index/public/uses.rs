@@ -21,7 +21,7 @@ use crate::cache::kept;
 use crate::index::exercises::{Run, Sources, is_source};
 use crate::paths::{beside, file_at, text_in};
 use crate::read::solutions::Solutions;
-use crate::read::{Reader, Vault, dialects};
+use crate::read::{Reader, Reading, Vault, dialects};
 
 /// The attributes that name files.
 const ADDRESSES: [&str; 6] = ["href", "xlink:href", "src", "srcset", "poster", "data"];
@@ -104,6 +104,18 @@ pub(super) struct Uses {
 kept!(Uses { public, private, namesakes });
 
 impl Uses {
+    /// Returns the uses of a public page.
+    pub(super) fn of_public(vault: &Vault<'_>, page: &Reading) -> Self {
+        let (project, name) = (vault.cache.project(), page.prose.name().to_owned());
+        let shown = Page { path: project.root().join(&name), name, text: page.prose.text().into() };
+        let mut uses = Self::of(vault, &page.whole, &page.published);
+        // A clone needs every file that the visible text includes, however little it shows of one.
+        uses.public.extend(
+            shown.with_includes(project).includes().into_iter().flat_map(|all| all.read.clone()),
+        );
+        uses
+    }
+
     /// Returns the uses of a page, given the `whole` of it and the part that is `published`.
     pub(super) fn of(vault: &Vault<'_>, whole: &Document, published: &Document) -> Self {
         let public = &linked(vault, published) | &programs(vault, published);
