@@ -7,8 +7,7 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{Cursor, Read, Seek};
 use std::path::Path;
-use zip::ZipArchive;
-use zip::result::ZipError;
+use zip::{CompressionMethod, SUPPORTED_COMPRESSION_METHODS, ZipArchive};
 
 /// The file in which Gradescope names the students.
 pub(super) const METADATA: &str = "submission_metadata.yml";
@@ -155,8 +154,8 @@ fn read_zip(
                 Ok(file) if file.is_symlink() => Err(LINK),
                 Ok(file) if file.is_dir() => Ok(Vec::new()),
                 Ok(_) if duplicates.contains(&index) => Err(DUPLICATE),
+                Ok(file) if !can_unpack(file.compression()) => Err(METHOD),
                 Ok(file) => read_file(file, &path, budget),
-                Err(ZipError::CompressionMethodNotSupported(_)) => Err(METHOD),
                 Err(_) => Err(UNREADABLE),
             }
         };
@@ -164,6 +163,11 @@ fn read_zip(
     }
     entries.extend(generated.iter().map(|path| Entry::new(path, Content::Generated)));
     Ok(entries)
+}
+
+/// The library's list lacks LZMA, although it can read that.
+fn can_unpack(method: CompressionMethod) -> bool {
+    SUPPORTED_COMPRESSION_METHODS.contains(&method) || method == CompressionMethod::LZMA
 }
 
 /// Returns the path of a packed file. macOS writes UTF-8 without saying so, and PowerShell writes backslashes.

@@ -13,7 +13,15 @@ impl Built {
     fn new(module: Module) -> Self {
         let (project, copy) = (Project::find().unwrap(), Fixture::new(&[(module.stamp, "")]));
         let stamp = fs::read_to_string(project.root().join(module.stamp)).unwrap();
-        let files: BTreeSet<_> = stamp.lines().skip(1).map(|it| file_in(it).to_owned()).collect();
+        let lock = fs::read_to_string(project.root().join(LOCK)).unwrap();
+        let as_locked = |input: &str| {
+            let (name, _) = input.strip_prefix(PACKAGE)?.split_once('@')?;
+            let (_, rest) = lock.rsplit_once(&format!("name = \"{name}\"\nversion = \""))?;
+            Some(format!("{PACKAGE}{name}@{}", rest.split_once('"')?.0))
+        };
+        let inputs = stamp.lines().skip(1).map(file_in);
+        let files: BTreeSet<_> =
+            inputs.map(|input| as_locked(input).unwrap_or(input.into())).collect();
         for file in files.iter().map(String::as_str).chain([LOCK]) {
             let to = copy.project().root().join(file);
             fs::create_dir_all(to.parent().unwrap()).unwrap();
