@@ -92,7 +92,7 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
 
 impl Import<'_> {
     /// Decides on the pages, brings their copies up to date, and returns the public ones. Adds to
-    /// `ignored` the files that these need although the notes' own rules keep them from git.
+    /// `ignored` the files that git must ignore whatever else is decided.
     fn bring_in(
         &mut self,
         consent: Consent<'_>,

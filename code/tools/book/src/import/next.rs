@@ -61,7 +61,12 @@ fn of_programs(project: &Project, name: &str, record: &HeldBack) -> Result<Vec<S
     failures.sort_by_key(|problem| (problem.file.clone(), problem.line));
 
     let mut will_run: Vec<_> = due.iter().map(|placed| placed.place.to_string()).collect();
-    let held_back = record.pages.iter().filter(|page| is_inside(page)).cloned().collect();
+    let held_back = record
+        .pages
+        .iter()
+        .filter(|page| is_inside(page) && project.src().join(page).exists())
+        .cloned()
+        .collect();
     let preview = public.with_pages(held_back);
     let with_held_back = Outline::read(&preview, true)?;
     for Placed { page, place, .. } in Exercises::of(&with_held_back).runs {

@@ -99,7 +99,7 @@ impl Signs {
     pub(super) fn report(&self, listed: &BTreeSet<String>) -> Vec<String> {
         const OPT_IN: &str =
             "give it `publish: true`, or `public:: true` in Logseq, and import again";
-        let by_selection = format!("{OPT_IN}. To publish all of them, import again with --all");
+        let by_selection = format!("{OPT_IN}. With --all, the selection does not count");
         let by_hand = "list it in SUMMARY.md, and import again";
         let mut lines = Vec::new();
         for (pages, why, how) in [

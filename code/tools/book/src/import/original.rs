@@ -4,12 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use front::course::markdown::outside_code;
 use notes::conventions::with_line_feeds;
 use notes::dialects::{
     Comments, FrontMatter, broken_html_comment, visible, without_front_matter,
     without_html_comments,
 };
-use notes::document::Document;
+use notes::document::{Document, Edits};
 
 pub(super) fn bytes(file: &Path) -> Result<Vec<u8>> {
     fs::read(file).with_context(|| format!("cannot read {}", file.display()))
@@ -34,13 +35,33 @@ pub(super) fn has_open_comment(text: &str) -> bool {
 /// matter stays, and each line keeps its number.
 fn without_comments(text: &str) -> Option<String> {
     let page = document(text);
-    let shown = without_html_comments(&visible(&page));
+    let shown = without_link_comments(&without_html_comments(&visible(&page)));
     if shown.text() == without_front_matter(&page).text() || has_open_comment(text) {
         return None;
     }
     let count = FrontMatter::of(page.text()).lines;
     let front_matter = page.text().split_inclusive('\n').take(count);
     Some(front_matter.chain(shown.text().split_inclusive('\n').skip(count)).collect())
+}
+
+/// Removes the lines `[//]: # (a comment)`. They define links that nothing uses, so no site shows them.
+fn without_link_comments(page: &Document) -> Document {
+    let mut edits = Edits::default();
+    for (number, line) in outside_code(page.text()) {
+        let definition = line.trim_start().strip_prefix('[').and_then(|rest| rest.split_once("]:"));
+        let after_target = |rest: &str| {
+            let title =
+                rest.trim_start().strip_prefix('#').or(rest.trim_start().strip_prefix("<>"));
+            title.is_some_and(|title| {
+                title.starts_with([' ', '\t', '(']) && !title.trim().is_empty()
+            })
+        };
+        if definition.is_some_and(|(label, rest)| !label.starts_with('^') && after_target(rest)) {
+            let start = page.line(number).start;
+            edits.replace(start..start + line.len(), "");
+        }
+    }
+    page.edited(&edits)
 }
 
 fn document(text: &str) -> Document {
@@ -56,6 +77,8 @@ mod tests {
         let page = "---\r\ntitle: 5%% <!-- a -->\r\n---\r\nA %%b%% <!-- c -->`%%`\r\n";
         let wanted = "---\r\ntitle: 5%% <!-- a -->\r\n---\r\nA  <!-- -->`%%`\r\n";
         assert_eq!(without_comments(page).as_deref(), Some(wanted));
+        let links = "[//]: # (a)\n[comment]: <> \"b\"\n[top]: #\n[c]: #part \"C\"\n";
+        assert_eq!(without_comments(links).unwrap(), "\n\n[top]: #\n[c]: #part \"C\"\n");
         assert_eq!([wanted, "A %%b%% %%c"].map(without_comments), [None, None]);
     }
 }

@@ -60,6 +60,8 @@ pub(super) fn update(
     let all: Vec<_> = all.iter().map(|file| format!("{folder}/{file}")).collect();
 
     let (mut record, listed) = (old.outside(folder), listed_in(project, folder)?);
+    // Links to a private page must become text even while it has no copy.
+    record.pages.extend(ignored.iter().filter(|file| file.ends_with(".md")).cloned());
     let mut held_back = ignored;
     for page in all
         .iter()

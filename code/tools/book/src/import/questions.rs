@@ -69,11 +69,7 @@ pub(super) fn accepted(
         }
     }
     if record != old {
-        write_private(
-            project,
-            RECORD,
-            &record.iter().flat_map(|line| [line, "\n"]).collect::<String>(),
-        )?;
+        store(project, &record)?;
     }
     if !refused.is_empty() {
         import.report.push(format!(
@@ -122,6 +118,20 @@ fn refusal(import: &Import<'_>, folder: &str, names: &[&str]) -> Result<Vec<Stri
 /// Returns whether the owner has said no to a page of this import, or to a folder around it.
 pub(super) fn has_refused(import: &Import<'_>, page: &str) -> bool {
     is_refused(&recorded(import.project), &import.below_src(page))
+}
+
+/// Makes a no to a page hold for its `new` path too.
+pub(super) fn follow(import: &Import<'_>, old: &str, new: &str) -> Result<()> {
+    if !has_refused(import, old) || has_refused(import, new) {
+        return Ok(());
+    }
+    let mut record = recorded(import.project);
+    record.insert(import.below_src(new));
+    store(import.project, &record)
+}
+
+fn store(project: &Project, record: &BTreeSet<String>) -> Result<()> {
+    write_private(project, RECORD, &record.iter().flat_map(|line| [line, "\n"]).collect::<String>())
 }
 
 fn split(page: &str) -> (&str, &str) {

@@ -8,7 +8,9 @@ use pages::index::public::text_in;
 
 use super::opting_in::Signs;
 use super::record::{Hashes, hash};
-use super::{Import, change_summary, is_page, original, questions, read_summary, summary, tree};
+use super::{
+    Import, change_summary, is_page, original, out_of_git, questions, read_summary, summary, tree,
+};
 
 /// A copy that has no original, and an original that has no copy.
 type Pair = (String, String);
@@ -78,7 +80,10 @@ fn pairs(import: &Import<'_>, signs: &Signs, hashes: &Hashes) -> Result<Vec<Pair
 /// Moves a copy, with any edits, to the new name of its original.
 fn rename(import: &mut Import<'_>, orphan: &str, page: &str, hashes: &mut Hashes) -> Result<()> {
     let (old, new) = (import.below_src(orphan), import.below_src(page));
-    super::out_of_git::hold_back(import.project, [new.clone()])?;
+    out_of_git::hold_back(import.project, [new.clone()])?;
+    if !import.listed()?.contains(orphan) {
+        questions::follow(import, orphan, page)?;
+    }
     fs::create_dir_all(import.copy(page).with_file_name(""))
         .and_then(|()| fs::rename(import.copy(orphan), import.copy(page)))
         .with_context(|| format!("cannot rename src/{old}"))?;

@@ -26,7 +26,8 @@ pub(super) struct Selection {
     pub(super) files: BTreeSet<String>,
     /// The pages among them that only a preview shows.
     pub(super) held_back: BTreeSet<String>,
-    /// Those among them that public pages use, although git ignores their originals.
+    /// The files that git must ignore whatever else is decided: those that public pages use although
+    /// git ignores their originals, and the private pages that get no copy while git tracks the old one.
     pub(super) ignored: BTreeSet<String>,
     /// The attachments of the pages that are held back.
     pub(super) for_preview: Vec<String>,
@@ -67,8 +68,11 @@ pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Resul
                 public.contains(&file) || included.contains(&copy) && !is_private(import, &file);
             // A commit would get the private text of a file that git tracks, whatever its rules say.
             let is_tracked = commit.as_ref().is_some_and(|commit| commit.tracks(&path));
-            if reason.is_some() || !is_public && is_tracked {
-                others.extend(reason.map(|_| file));
+            if reason.is_some() {
+                others.push(file);
+                continue;
+            } else if !is_public && is_tracked {
+                selection.ignored.insert(file);
                 continue;
             }
             selection.held_back.extend((!is_public).then(|| file.clone()));

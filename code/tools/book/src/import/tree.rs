@@ -99,7 +99,7 @@ fn obstacle(file: &Path, text: Option<&str>) -> Option<&'static str> {
         Some("its name does not end in .md")
     } else if has_open_comment(text) {
         Some(
-            "it has a comment whose end is unclear: close each `%%`, and begin `<!--` below an empty line",
+            "it has a comment whose end is unclear: close each `%%` and `<!--`, and begin a long `<!--` below an empty line",
         )
     } else if name.eq_ignore_ascii_case("README.md") && file.with_file_name("index.md").exists() {
         Some("it would have the address of the index.md beside it")

@@ -109,12 +109,14 @@ pub(super) fn remove_copies(
         }));
     }
     hashes.retain(|file, _| import.copy(file).exists() || import.from.join(file).exists());
-    if !removed.is_empty() {
-        import.report.push(format!(
-            "Withdrawn from src/{}: {}. Those whose originals are gone are in {KEPT}.",
-            import.name,
-            named(&removed)
-        ));
+    let (gone, others): (Vec<_>, Vec<_>) =
+        removed.iter().partition(|file| !import.from.join(file).exists());
+    for (files, whither) in
+        [(gone, format!(" to {KEPT}, because their originals are gone")), (others, String::new())]
+    {
+        let line =
+            format!("Withdrawn from src/{}{whither}: {}.", import.name, named(files.clone()));
+        import.report.extend((!files.is_empty()).then_some(line));
     }
     Ok(())
 }

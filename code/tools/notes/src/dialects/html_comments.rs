@@ -53,8 +53,8 @@ fn emptied(comment: &str) -> String {
     emptied
 }
 
-/// Returns the offset of the first comment that an empty line cuts in two. Markdown shows the rest
-/// of it as text.
+/// Returns the offset of the first comment that has no end, or that an empty line cuts in two. Markdown
+/// would show its words, or hide the rest of the page.
 pub fn broken_html_comment(page: &Document) -> Option<usize> {
     let text = page.text();
     if !text.contains(OPEN) {
@@ -73,10 +73,7 @@ pub fn broken_html_comment(page: &Document) -> Option<usize> {
             _ => {}
         }
     }
-    starts
-        .into_iter()
-        .filter(|at| text[*at..].starts_with(OPEN) && text[*at..].contains(CLOSE))
-        .min()
+    starts.into_iter().filter(|at| text[*at..].starts_with(OPEN)).min()
 }
 
 #[cfg(test)]
@@ -136,6 +133,7 @@ mod tests {
         let broken = |text| broken_html_comment(&Document::of(text));
         assert_eq!(broken("a <!-- b\n\nc -->"), Some(2));
         assert_eq!(broken("<div>\n<!-- b\n\nc -->\n</div>"), Some(6));
-        assert_eq!(["\\<!-- a\n\nb -->", "`<!--` and -->", "a <!-- b"].map(broken), [None; 3]);
+        assert_eq!(["a <!-- b", "a\n<!-- b\n\nc"].map(broken), [Some(2); 2]);
+        assert_eq!(["\\<!-- a\n\nb -->", "`<!--` and -->"].map(broken), [None; 2]);
     }
 }

@@ -33,7 +33,7 @@ use super::{
 use crate::index::outline::{self, Outline};
 use crate::index::public::held_back::HeldBack;
 use crate::index::public::site::{self, ALSO_PUBLISH, Copies};
-use crate::index::public::{Publication, exposed, marked, uses};
+use crate::index::public::{Publication, Reason, exposed, marked, uses};
 use crate::index::withheld::Withheld;
 use crate::paths::published;
 use crate::steps::{Files, Needed, Steps, Top, add_modules, runs};
@@ -235,6 +235,11 @@ fn report(
     }
     let has_page = |page: &str| outline.pages.contains_key(page);
     let mut lines = Vec::from_iter(left_out::note(publication, &has_page, copies)?);
+    for (page, _) in publication.private.iter().filter(|(_, why)| **why == Reason::HeldBack) {
+        lines.push(format!(
+            "warning: src/{page} is listed, but held back until you import its folder again"
+        ));
+    }
     // These questions to git would slow down each save.
     if !is_served(config) {
         lines.extend(exposed::warnings(project)?);

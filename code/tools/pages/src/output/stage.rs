@@ -1,7 +1,7 @@
 //! The folder that mdBook takes for its source.
 //!
-//! mdBook copies every file of that folder into the site, so it never sees `src/`. It gets an empty
-//! SUMMARY.md, the pages from this preprocessor, and a copy of each file that the site may have.
+//! mdBook copies every file of that folder into the site, so it never sees `src/`. It gets a SUMMARY.md
+//! without pages, the pages from this preprocessor, and a copy of each file that the site may have.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -28,6 +28,8 @@ const STAGES: &str = ".staged";
 /// The stage of stock mdBook, which book.toml names. Its SUMMARY.md is committed.
 pub const STOCK: &str = ".staged/mdbook";
 const SUMMARY: &str = "SUMMARY.md";
+/// Its text: only a separator, because other preprocessors may not expect a book without any item.
+const NO_PAGES: &str = "---\n";
 
 /// The file in the folder `bundles` that marks a site without solutions.
 pub(super) const HIDING_MARK: &str = "solutions-hidden.txt";
@@ -40,7 +42,7 @@ pub fn hides_solutions(site: &Path) -> bool {
 /// Creates the stage with this name, and returns its path from the root of the notebook.
 pub fn create(project: &Project, name: &str) -> Result<String> {
     let stage = format!("{STAGES}/{name}");
-    update(&project.root().join(&stage).join(SUMMARY), "").with_context(|| stage.clone())?;
+    update(&project.root().join(&stage).join(SUMMARY), NO_PAGES).with_context(|| stage.clone())?;
     Ok(stage)
 }
 

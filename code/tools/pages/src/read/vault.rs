@@ -90,11 +90,11 @@ impl<'a> Vault<'a> {
         self.records().1.says(HAS_PRIVATE_PAGES, page) && !HeldBack::is_here(self.cache.project())
     }
 
-    /// Returns whether a link names a private page that SUMMARY.md lists, and that this clone lacks.
+    /// Returns whether a link that finds no file names a page that is known to be private.
     pub(super) fn is_absent(&self, name: &str) -> bool {
         self.cache.depend_on(&[KEPT_FROM_GIT]);
         let absent = absent_pages(self.cache.project());
-        absent.iter().any(|page| stem(page) == stem(name))
+        absent.iter().chain(&self.records().0.pages).any(|page| stem(page) == stem(name))
     }
 
     /// Returns whether an import has brought a page in or listed it.

@@ -82,12 +82,16 @@ fn a_page_that_is_gone_or_private_leaves_the_summary_and_the_next_commit() {
         assert!(staged(&fixture).contains("scan.png"));
         git(&fixture, "-c user.name=a -c user.email=a@example.org commit --quiet --message notes");
         change(&fixture);
+        import(&fixture, "v");
+        let is_dropped = pages::read::Vault::new(fixture.project()).is_dropped("v/b.md", "x/a.md");
         for _ in 0..2 {
             let report = import(&fixture, "v").0;
             assert_eq!(listed(&fixture), ["v/b.md"], "{name}: {report}");
             assert!(!staged(&fixture).contains("SECRET"), "{name}: {report}");
             assert_eq!(git(&fixture, "ls-files src/v"), "src/v/b.md\n", "{name}: {report}");
         }
+        let is_known_as_private = ["tagged", "marked", "excluded"].contains(&name);
+        assert!(!is_known_as_private || is_dropped, "{name}");
         if name == "deleted" {
             assert_eq!(read(&fixture, "own/private/withdrawn/v/x/a.md"), page);
         }
@@ -212,4 +216,13 @@ fn a_renamed_page_keeps_the_title_of_its_heading() {
     import(&fixture, "v");
     rename(&fixture, "v/Raft.md", "v/week-6.md");
     assert!(import(&fixture, "v").1.contains("[Raft](v/week-6.md)"));
+}
+
+#[test]
+fn a_no_follows_its_page_into_another_folder() {
+    let fixture = notebook(&[("v/a.md", ""), ("v/Admin/pay.md", NOTE)]);
+    import_with(&fixture, Consent::Asked(&mut |folder, _| Ok(folder == "v")));
+    rename(&fixture, "v/Admin/pay.md", "v/Office/pay.md");
+    import_with(&fixture, Consent::All);
+    assert_eq!(listed(&fixture), ["v/a.md"]);
 }

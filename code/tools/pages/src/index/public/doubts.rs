@@ -57,8 +57,8 @@ fn of_marks(page: &Document) -> Option<Problem> {
 
 fn of_html_comments(page: &Document) -> Option<Problem> {
     let page = visible(page);
-    let what = "an empty line ends this `<!--` early, so the rest of the comment would be published: \
-        begin the comment on a line of its own, below an empty one. To show these signs, put them into backticks";
+    let what = "this `<!--` has no `-->` in its paragraph, so a comment might be published: \
+        close it, and begin a longer one below an empty line. To show these signs, put them into backticks";
     broken_html_comment(&page).map(|at| page.problem(at, what))
 }
 
@@ -74,12 +74,13 @@ fn mark_between_backticks(page: &Document, comments: &[Range<usize>]) -> Option<
 }
 
 fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
-    let is_private = |file: &&String| {
+    let is_private = |file: &str| {
         file.ends_with(".md")
             && fs::read_to_string(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
     };
-    let private: Vec<_> = page.includes()?.read.iter().filter(is_private).collect();
-    if private.is_empty() || says_it_is_private(page.text()) {
+    let private: Vec<_> = page.includes()?.read.iter().filter(|it| is_private(it)).collect();
+    // The page's own file decides, because an include in its first line brings front matter along.
+    if private.is_empty() || is_private(page.name()) {
         return None;
     }
     let shown = visible(page);

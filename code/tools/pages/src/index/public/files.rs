@@ -19,7 +19,7 @@ use crate::index::exercises::{Code, Exercises};
 use crate::index::outline::Outline;
 use crate::paths::{folded, text_in};
 
-/// The decision on an owner's files that are not pages.
+/// The decision on an owner's files. Markdown counts among them only if a page includes it.
 #[derive(Debug, Default)]
 pub struct Files {
     /// Those that go with private text, and that no public page needs.
@@ -39,7 +39,7 @@ impl Files {
         let Inventory { pages, mut files, .. } =
             Inventory::of(&outline.cache().project().src(), "");
         files.retain(|file| !is_shipped(file));
-        if files.is_empty() {
+        if files.is_empty() && pages.iter().all(|page| outline.pages.contains_key(page)) {
             return Ok(Self::default());
         }
         let users = Users::of(outline, &pages, names)?;
@@ -49,6 +49,14 @@ impl Files {
             let lists = [&users.uses.public, &code.sources, &code.required, &code.named];
             !lists.iter().any(|list| list.contains(&name)) && users.hold_back(file)
         });
+        let is_a_private_part = |page: &String| {
+            let (name, Uses { included, public, .. }) = (format!("src/{page}"), &users.uses);
+            included.contains(&name)
+                && !public.contains(&name)
+                && !outline.pages.contains_key(page)
+                && !is_of_the_course(&name)
+        };
+        files.extend(pages.into_iter().filter(is_a_private_part));
         Ok(Self { private: files.into_iter().collect(), code })
     }
 }

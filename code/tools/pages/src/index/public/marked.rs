@@ -49,7 +49,15 @@ pub fn keep_from_git(project: &Project) -> Result<()> {
 fn private_files(project: &Project) -> Result<BTreeSet<String>> {
     let mut names = Names::new(project.root());
     let public = Publication::with(project, &mut names)?.project;
-    Ok(Files::of(&Outline::kept(&public, true)?, &mut names)?.private)
+    let outline = Outline::kept(&public, true)?;
+    // A page in doubt may include a private one, so it must not release any file.
+    let in_doubt = outline.pages.iter().filter(|(_, facts)| !facts.doubts.is_empty());
+    let in_doubt: BTreeSet<_> = in_doubt.map(|(page, _)| page.clone()).collect();
+    if in_doubt.is_empty() {
+        return Ok(Files::of(&outline, &mut names)?.private);
+    }
+    let certain = public.without_pages(public.left_out() | &in_doubt);
+    Ok(Files::of(&Outline::kept(&certain, true)?, &mut names)?.private)
 }
 
 fn store<'a>(project: &Project, paths: impl Iterator<Item = &'a String>) -> Result<()> {

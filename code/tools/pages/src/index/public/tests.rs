@@ -137,7 +137,7 @@ fn a_doubt_stops_the_build_with_its_file_and_line() {
         ("src/a.md", "[a](b \"%%c%%\")", "src/a.md:1: this `%%` is in the title"),
         ("src/a.md", "%% a `b %% c` d %%", "src/a.md:1: it is unclear whether"),
         ("src/a.md", "don`t %%a%% won`t", "src/a.md:1: this `%%` is in code"),
-        ("src/a.md", "\na <!-- b\n\nc -->", "src/a.md:2: an empty line ends"),
+        ("src/a.md", "\na <!-- b\n\nc -->", "src/a.md:2: this `<!--` has no `-->`"),
         ("src/a.md", "# a%%.md%%", "src/SUMMARY.md:1: this title"),
         ("src/SUMMARY.md", "\n%%\n- [B](b.md)\n%%\n", "src/SUMMARY.md:2: "),
     ] {
@@ -205,7 +205,9 @@ fn offered(fixture: &Fixture) -> String {
 #[test]
 #[ignore = "needs git"]
 fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
-    let diary = format!("{PRIVATE}![](both.png) ![](scan.png)");
+    let diary = format!(
+        "{PRIVATE}![](both.png) ![](scan.png) {{{{#include part.md}}}}\n\n{{{{#run sum.py}}}}\n"
+    );
     let others = "src/both.png src/scan.png src/diary.pdf src/home/letter.txt src/slides.pdf \
         src/env/pyvenv.cfg src/tool/target/a.d src/.env src/.obsidian/a.json src/a.md~";
     let mut notebook = with_page("![](both.png) [[diary]] [d](diary.md)", others);
@@ -214,12 +216,21 @@ fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
         ("src/SUMMARY.md", "- [A](a.md)\n- [Diary](diary.md)\n"),
         ("src/diary.md", &diary),
         ("src/home/visa.md", PRIVATE),
+        ("src/part.md", "Marks"),
+        ("src/sum.py", "open('marks.csv')"),
+        ("src/marks.csv", ""),
     ]);
     let fixture = Fixture::new(&notebook);
     let (project, page) = (fixture.project(), fixture.project().src().join("diary.md"));
     marked::keep_from_git(project).unwrap();
     git(&fixture, &["init", "--quiet"]);
     assert_eq!(offered(&fixture), "SUMMARY.md a.md both.png slides.pdf");
+
+    let open = fs::read(project.src().join("a.md")).unwrap();
+    fs::write(project.src().join("a.md"), "{{#include diary.md}}").unwrap();
+    marked::keep_from_git(project).unwrap();
+    assert_eq!(offered(&fixture), "SUMMARY.md a.md slides.pdf", "a mistake releases nothing");
+    fs::write(project.src().join("a.md"), open).unwrap();
 
     fs::remove_file(&page).unwrap();
     marked::keep_from_git(project).unwrap();
@@ -234,7 +245,7 @@ fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
     marked::keep_from_git(project).unwrap();
     assert_eq!(
         offered(&fixture),
-        "SUMMARY.md a.md both.png diary.md diary.pdf scan.png slides.pdf"
+        "SUMMARY.md a.md both.png diary.md diary.pdf marks.csv part.md scan.png slides.pdf sum.py"
     );
     assert!(!project.root().join(front::course::KEPT_FROM_GIT).exists());
 }

@@ -99,9 +99,11 @@ pub(super) struct Uses {
     pub(super) private: BTreeSet<String>,
     /// The source files elsewhere that have a name which the remaining text mentions.
     pub(super) namesakes: BTreeSet<String>,
+    /// The files that any of the text includes.
+    pub(super) included: BTreeSet<String>,
 }
 
-kept!(Uses { public, private, namesakes });
+kept!(Uses { public, private, namesakes, included });
 
 impl Uses {
     /// Returns the uses of a public page.
@@ -119,7 +121,8 @@ impl Uses {
     /// Returns the uses of a page, given the `whole` of it and the part that is `published`.
     pub(super) fn of(vault: &Vault<'_>, whole: &Document, published: &Document) -> Self {
         let public = &linked(vault, published) | &programs(vault, published);
-        let mut uses = Self { public, ..Self::default() };
+        let included = whole.includes().into_iter().flat_map(|all| all.read.clone()).collect();
+        let mut uses = Self { public, included, ..Self::default() };
         let shown: BTreeSet<_> = published.text().lines().map(str::trim).collect();
         let mut hidden = String::new();
         for (number, line) in (1..).zip(whole.text().lines()).filter(|it| !it.1.trim().is_empty()) {
@@ -135,6 +138,7 @@ impl Uses {
         if !hidden.is_empty() {
             let mut certain = &linked(vault, whole) | &programs(vault, whole);
             certain.extend(linked(vault, &Document::new(whole.name(), &hidden)));
+            certain.extend(&data(vault, whole) - &data(vault, published));
             for file in mentioned(vault, &hidden, &certain) {
                 let is_meant = !is_source(file.as_ref()) || leads_to(whole.name(), &hidden, &file);
                 if is_meant { &mut uses.private } else { &mut uses.namesakes }.insert(file);
@@ -148,6 +152,7 @@ impl Uses {
         self.public.extend(more.public);
         self.private.extend(more.private);
         self.namesakes.extend(more.namesakes);
+        self.included.extend(more.included);
     }
 }
 
@@ -268,6 +273,16 @@ fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
         files.extend(program.into_iter().flat_map(|it| it.files).map(|file| file.path));
         files
             .extend([Some(editor.main), editor.starter, editor.bare_starter].into_iter().flatten());
+    }
+    files
+}
+
+/// Returns the files that the programs of a page may read.
+fn data(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
+    let (project, mut files) = (vault.cache.project(), BTreeSet::new());
+    for run in page.directives("run").iter().flat_map(|run| Run::of(project, page, run)) {
+        let needs = Sources::new(&vault.cache).of_run(&run);
+        files.extend(needs.data.iter().chain(&needs.input).map(|file| project.name_of(file)));
     }
     files
 }
