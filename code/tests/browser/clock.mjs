@@ -13,7 +13,9 @@ const STRIDE = 4;
 export function installClock() {
     const [page, realNow] = [/** @type {any} */ (window), performance.now.bind(performance)];
     let skipped = 0;
-    performance.now = () => realNow() + skipped;
+    // Playwright's clock, which some tests add for the date, replaces `performance.now` and calls these timers from it.
+    const now = () => realNow() + skipped;
+    performance.now = now;
     const queues = [["setTimeout", "clearTimeout"], ["requestAnimationFrame", "cancelAnimationFrame"]].map(([start, stop]) => {
         const [realStart, realStop] = [page[start], page[stop]];
         /** @type {Map<number, { due: number, run: () => void }>} */
@@ -22,10 +24,10 @@ export function installClock() {
         page[start] = (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
             const run = () => {
                 page[stop](id);
-                callback(...(start === "setTimeout" ? values : [performance.now()]));
+                callback(...(start === "setTimeout" ? values : [now()]));
             };
             const id = realStart(run, delay);
-            queue.set(id, { due: performance.now() + delay, run });
+            queue.set(id, { due: now() + delay, run });
             return id;
         };
         return queue;
@@ -33,7 +35,7 @@ export function installClock() {
     page.skipTime = (/** @type {number} */ milliseconds) => {
         skipped += milliseconds;
         for (const queue of queues) {
-            for (const [id, { due, run }] of [...queue]) if (queue.has(id) && due <= performance.now()) run();
+            for (const [id, { due, run }] of [...queue]) if (queue.has(id) && due <= now()) run();
         }
     };
 }
