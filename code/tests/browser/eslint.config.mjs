@@ -21,7 +21,7 @@ const EXEMPT = [
 ];
 
 export default [
-    { ignores: ["book/", "**/target/", "src/bundles/", ...EXEMPT] },
+    { ignores: ["book/", ".staged/", "**/target/", "src/bundles/", ...EXEMPT] },
     js.configs.recommended,
     // The scripts of a page see each other's names: declare those in `/* global … */` and `/* exported … */`.
     { files: ["**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
