@@ -15,7 +15,8 @@ use pages::index::public::{
 
 use super::overview::by_folder;
 use super::{
-    change_summary, files_below, listed_in, names_anew, read_summary, record, summary, tree,
+    change_summary, doubts, files_below, listed_in, names_anew, questions, read_summary, record,
+    summary, tree,
 };
 
 /// The lines that imports have taken out of SUMMARY.md. They may have titles that the owner wrote.
@@ -55,7 +56,9 @@ pub(super) fn update(
     unlist_private_pages(project, folder, &mut names, report)?;
     let public = public_pages(project, &mut names)?;
     let needed = read_for(project, &public)?;
-    let is_needed = |file: &String| needed.contains(&format!("src/{file}"));
+    let is_needed = |page: &String| {
+        needed.contains(&format!("src/{page}")) && may_be_included(project, folder, page)
+    };
     let all = files_below(&project.src().join(folder), &mut Vec::new())?;
     let all: Vec<_> = all.iter().map(|file| format!("{folder}/{file}")).collect();
 
@@ -96,6 +99,13 @@ pub(super) fn update(
         report.push(WITHOUT_REPOSITORY.into());
     }
     Ok(record)
+}
+
+/// Returns whether an include releases an unlisted page. If not, a build stops at that include.
+fn may_be_included(project: &Project, folder: &str, page: &str) -> bool {
+    let text = text_in(&project.src().join(page)).unwrap_or_default();
+    !doubts::looks_private(&project.src().join(folder), &page[folder.len() + 1..], &text)
+        && !questions::is_refused(&questions::recorded(project), page)
 }
 
 /// Returns the lines that name each file which git ignores from now on, and each of `all` files that it ignores no longer.

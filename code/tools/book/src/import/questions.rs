@@ -138,12 +138,12 @@ fn split(page: &str) -> (&str, &str) {
     page.rsplit_once('/').unwrap_or(("", page))
 }
 
-fn is_refused(record: &BTreeSet<String>, page: &str) -> bool {
+pub(super) fn is_refused(record: &BTreeSet<String>, page: &str) -> bool {
     record.contains(page)
         || record.contains(&format!("{}/{ONLY_PAGES}", split(page).0))
         || page.match_indices('/').any(|(at, _)| record.contains(&page[..=at]))
 }
 
-fn recorded(project: &Project) -> BTreeSet<String> {
+pub(super) fn recorded(project: &Project) -> BTreeSet<String> {
     text_in(&project.root().join(RECORD)).unwrap_or_default().lines().map(String::from).collect()
 }

@@ -13,7 +13,7 @@ use pages::index::public::{
     Commit, Files, Names, Reason, attachments, read_for, says_it_is_private, text_in,
 };
 
-use super::{Import, doubts, files_below, is_markdown, is_page, named};
+use super::{Import, doubts, files_below, is_markdown, is_page, named, questions};
 
 /// Why code stays behind.
 const UNCLAIMED: &str =
@@ -100,7 +100,10 @@ fn code_of(trial: &Project, name: &str, all: &[String], shown: &[String]) -> Res
 }
 
 fn is_private(import: &Import<'_>, page: &str) -> bool {
-    says_it_is_private(&text_in(&import.from.join(page)).unwrap_or_default())
+    let text = text_in(&import.from.join(page)).unwrap_or_default();
+    says_it_is_private(&text)
+        || doubts::looks_private(&import.from, page, &text)
+        || questions::has_refused(import, page)
 }
 
 /// Returns the lines that name the files that stay behind, apart from an editor's own dot-files and the folders of tools.

@@ -22,6 +22,8 @@ pub(crate) struct Facts {
     pub(crate) warnings: Vec<Problem>,
     /// The mistakes that leave in doubt what of it is private.
     pub(crate) doubts: Vec<Problem>,
+    /// The Markdown files that it includes and shows, each with the line that does so.
+    pub(crate) parts: Vec<(String, usize)>,
     pub(crate) stated: Stated,
     /// The title in its front matter.
     pub(crate) title: Option<String>,
@@ -40,6 +42,7 @@ pub(crate) struct Facts {
 kept!(Facts {
     warnings,
     doubts,
+    parts,
     stated,
     title,
     opening,
@@ -71,6 +74,7 @@ impl Facts {
         Ok(Self {
             warnings,
             doubts: doubts::of_page(reader.vault.cache.project(), whole),
+            parts: doubts::parts(whole),
             stated: Stated::on(path, prose.text()),
             title: property(whole.text(), "title").into_iter().next(),
             opening: Opening::of(prose),

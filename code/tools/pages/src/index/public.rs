@@ -133,7 +133,12 @@ impl Publication {
 
     pub(crate) fn refuse_doubts(&self, outline: &Outline<'_>) -> Result<()> {
         let of_pages = outline.pages.values().flat_map(|facts| &facts.doubts);
-        Problem::refuse(self.doubts.iter().chain(of_pages))
+        // Git's rules are no part of a page's kept facts, so they are applied here.
+        let (mut names, mut of_parts) = (Names::new(self.project.root()), Vec::new());
+        for (page, facts) in outline.pages.iter().filter(|(_, facts)| facts.doubts.is_empty()) {
+            of_parts.extend(doubts::of_parts(&mut names, page, &facts.parts)?);
+        }
+        Problem::refuse(self.doubts.iter().chain(of_pages).chain(&of_parts))
     }
 }
 

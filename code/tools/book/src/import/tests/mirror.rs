@@ -226,3 +226,17 @@ fn a_no_follows_its_page_into_another_folder() {
     import_with(&fixture, Consent::All);
     assert_eq!(listed(&fixture), ["v/a.md"]);
 }
+
+#[test]
+fn an_include_publishes_no_page_that_looks_private_or_was_refused() {
+    let page = "{{#include tagged.md}}\n\n{{#include Admin/pay.md}}\n";
+    let fixture =
+        notebook(&[("v/a.md", page), ("v/tagged.md", "Marks #private"), ("v/Admin/pay.md", NOTE)]);
+    import_with(&fixture, Consent::Asked(&mut |folder, _| Ok(folder == "v")));
+    let held_back =
+        pages::index::public::held_back::HeldBack::read(fixture.project().root()).unwrap();
+    assert!(["v/tagged.md", "v/Admin/pay.md"].iter().all(|it| held_back.entry_for(it).is_some()));
+    let publication = pages::index::public::Publication::of(fixture.project()).unwrap();
+    let error = publication.outline(true).err().unwrap().to_string();
+    assert!(error.contains("includes src/v/tagged.md, which is private"), "{error}");
+}

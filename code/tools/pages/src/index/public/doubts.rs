@@ -5,13 +5,14 @@ use std::fs;
 use std::ops::Range;
 
 use anyhow::Result;
+use front::course::is_of_the_course;
 use front::project::Project;
 use notes::dialects::{Comments, FrontMatter, broken_html_comment, visible, without_front_matter};
 use notes::document::Document;
 use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use super::says_it_is_private;
+use super::{Names, Reason, says_it_is_private};
 use crate::read::Vault;
 
 const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backticks";
@@ -75,23 +76,52 @@ fn mark_between_backticks(page: &Document, comments: &[Range<usize>]) -> Option<
 
 fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
     let is_private = |file: &str| {
-        file.ends_with(".md")
-            && fs::read_to_string(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
+        fs::read_to_string(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
     };
-    let private: Vec<_> = page.includes()?.read.iter().filter(|it| is_private(it)).collect();
+    let (file, line) = parts(page).into_iter().find(|(file, _)| is_private(file))?;
     // The page's own file decides, because an include in its first line brings front matter along.
-    if private.is_empty() || is_private(page.name()) {
-        return None;
+    (!is_private(page.name())).then(|| private_part(page.name(), &file, line))
+}
+
+/// Finds one of a public page's [`parts`] that git ignores, or that an import has held back.
+pub(super) fn of_parts(
+    names: &mut Names,
+    page: &str,
+    parts: &[(String, usize)],
+) -> Result<Option<Problem>> {
+    for (file, line) in parts {
+        if file.starts_with("src/")
+            && !is_of_the_course(file)
+            && matches!(names.reason(file)?, Some(Reason::Ignored | Reason::HeldBack))
+        {
+            return Ok(Some(private_part(&format!("src/{page}"), file, *line)));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the other Markdown files whose text a page shows, each with the first line that includes it.
+pub(crate) fn parts(page: &Document) -> Vec<(String, usize)> {
+    let mut parts: Vec<(String, usize)> = Vec::new();
+    if !page.includes().is_some_and(|all| all.read.iter().any(|file| file.ends_with(".md"))) {
+        return parts;
     }
     let shown = visible(page);
-    let lines = (1..).zip(shown.text().lines()).filter(|(_, line)| !line.trim().is_empty());
-    let mut origins = lines.map(|(number, _)| shown.origin(shown.line(number).start));
-    let origin = origins.find(|origin| private.iter().any(|file| *file == origin.file))?;
+    for (number, _) in (1..).zip(shown.text().lines()).filter(|(_, line)| !line.trim().is_empty()) {
+        let origin = shown.origin(shown.line(number).start);
+        let is_new = origin.file != page.name() && parts.iter().all(|it| it.0 != origin.file);
+        if is_new && origin.file.ends_with(".md") {
+            parts.push((origin.file.to_owned(), origin.line_of_page));
+        }
+    }
+    parts
+}
+
+fn private_part(page: &str, file: &str, line: usize) -> Problem {
     let what = format!(
-        "this page is public, but includes {}, which is private: move the shared text to a file of its own",
-        origin.file
+        "this page is public, but includes {file}, which is private: move the shared text to a file of its own"
     );
-    Some(Problem::at(page.name(), origin.line_of_page, what))
+    Problem::at(page, line, what)
 }
 
 pub(super) fn of_summary(project: &Project) -> Option<Problem> {

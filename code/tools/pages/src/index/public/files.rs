@@ -31,11 +31,16 @@ pub struct Files {
 impl Files {
     /// Decides by these rules, without reading the course.
     pub fn of_owner(project: &Project, names: &mut Names) -> Result<Self> {
-        Self::of(&Outline::read(&Publication::own_pages(project, names)?, true)?, names)
+        Self::of(&Outline::read(&Publication::own_pages(project, names)?, true)?, names, &[].into())
     }
 
-    /// Decides for an `outline` of the public pages, which must have their solutions.
-    pub(super) fn of(outline: &Outline<'_>, names: &mut Names) -> Result<Self> {
+    /// Decides for an `outline` of the public pages, which must have their solutions. The files
+    /// that were private `before` stay so until a public page needs them, even if their page is gone.
+    pub(super) fn of(
+        outline: &Outline<'_>,
+        names: &mut Names,
+        before: &BTreeSet<String>,
+    ) -> Result<Self> {
         let Inventory { pages, mut files, .. } =
             Inventory::of(&outline.cache().project().src(), "");
         files.retain(|file| !is_shipped(file));
@@ -47,11 +52,12 @@ impl Files {
         files.retain(|file| {
             let name = format!("src/{file}");
             let lists = [&users.uses.public, &code.sources, &code.required, &code.named];
-            !lists.iter().any(|list| list.contains(&name)) && users.hold_back(file)
+            !lists.iter().any(|list| list.contains(&name))
+                && (before.contains(file) || users.hold_back(file))
         });
         let is_a_private_part = |page: &String| {
             let (name, Uses { included, public, .. }) = (format!("src/{page}"), &users.uses);
-            included.contains(&name)
+            (before.contains(page) || included.contains(&name))
                 && !public.contains(&name)
                 && !outline.pages.contains_key(page)
                 && !is_of_the_course(&name)

@@ -12,7 +12,7 @@ use front::project::Project;
 
 use super::held_back::{HeldBack, write_private};
 use super::rules::{OF_BUILDS, Paths};
-use super::{Files, Inventory, Names, Publication, says_it_is_private, text_in};
+use super::{Files, Inventory, Names, Publication, Reason, doubts, says_it_is_private, text_in};
 use crate::index::outline::Outline;
 
 /// The paths that git has been told to ignore, one in each line.
@@ -33,7 +33,8 @@ pub fn keep_from_git(project: &Project) -> Result<()> {
             && text_in(&project.src().join(page)).is_some_and(|text| says_it_is_private(&text))
     });
     // A mistake in a public page may prevent the decision on the files, but must expose nothing.
-    let files = if pages.is_empty() { Ok(BTreeSet::new()) } else { private_files(project) };
+    let has_nothing = pages.is_empty() && old.all().iter().all(|path| of_tools.contains(path));
+    let files = if has_nothing { Ok(BTreeSet::new()) } else { private_files(project, &old) };
     let mut new: Paths = pages.iter().chain(&of_tools).cloned().collect();
     new.extend(files.as_ref().unwrap_or(old.all()).iter().cloned());
     if !new.all().is_empty() || !old.all().is_empty() {
@@ -42,32 +43,45 @@ pub fn keep_from_git(project: &Project) -> Result<()> {
         new.tell_git(project, OF_BUILDS)?;
         store(project, new.all().iter())?;
     }
-    note_listed(project, &pages)?;
+    note_listed(project, pages)?;
     files.map(drop)
 }
 
-fn private_files(project: &Project) -> Result<BTreeSet<String>> {
+fn private_files(project: &Project, old: &Paths) -> Result<BTreeSet<String>> {
     let mut names = Names::new(project.root());
     let public = Publication::with(project, &mut names)?.project;
     let outline = Outline::kept(&public, true)?;
     // A page in doubt may include a private one, so it must not release any file.
-    let in_doubt = outline.pages.iter().filter(|(_, facts)| !facts.doubts.is_empty());
-    let in_doubt: BTreeSet<_> = in_doubt.map(|(page, _)| page.clone()).collect();
+    let mut in_doubt = BTreeSet::new();
+    for (page, facts) in &outline.pages {
+        if !facts.doubts.is_empty() || doubts::of_parts(&mut names, page, &facts.parts)?.is_some() {
+            in_doubt.insert(page.clone());
+        }
+    }
     if in_doubt.is_empty() {
-        return Ok(Files::of(&outline, &mut names)?.private);
+        return Ok(Files::of(&outline, &mut names, old.all())?.private);
     }
     let certain = public.without_pages(public.left_out() | &in_doubt);
-    Ok(Files::of(&Outline::kept(&certain, true)?, &mut names)?.private)
+    let mut files = Files::of(&Outline::kept(&certain, true)?, &mut names, old.all())?.private;
+    files.retain(|file| !in_doubt.contains(file));
+    Ok(files)
 }
 
 fn store<'a>(project: &Project, paths: impl Iterator<Item = &'a String>) -> Result<()> {
     write_private(project, RECORD, &paths.flat_map(|path| [path, "\n"]).collect::<String>())
 }
 
-/// Tells clones which of the listed pages they lack because these are `private`.
-fn note_listed(project: &Project, private: &[String]) -> Result<()> {
+/// Tells clones which of the listed pages they lack because these are `private`, or because git ignores them.
+fn note_listed(project: &Project, mut private: Vec<String>) -> Result<()> {
     let mut lacking = absent_pages(project);
     let listed = listed_pages(project).map_err(Error::msg)?;
+    let mut names = Names::new(project.root());
+    for page in &listed {
+        let name = format!("src/{page}");
+        if !is_of_the_course(&name) && names.reason(&name)? == Some(Reason::Ignored) {
+            private.push(page.clone());
+        }
+    }
     lacking.extend(listed.into_iter().filter(|page| private.contains(page)));
     // An absent page counts as unlisted, so only the text shows whether its line is still there.
     let summary = text_in(&project.src().join("SUMMARY.md")).unwrap_or_default();

@@ -133,6 +133,7 @@ fn a_doubt_stops_the_build_with_its_file_and_line() {
             "\n{{#include b.md:4}}\n",
             "src/a.md:2: this page is public, but includes src/b.md",
         ),
+        ("src/a.md", "{{#include b.md:1:4}}", "src/a.md:1: this page is public, but includes"),
         ("src/a.md", "A\n\n\t- b %%c%%\n", "src/a.md:3: this `%%` is in indented text"),
         ("src/a.md", "[a](b \"%%c%%\")", "src/a.md:1: this `%%` is in the title"),
         ("src/a.md", "%% a `b %% c` d %%", "src/a.md:1: it is unclear whether"),
@@ -243,11 +244,26 @@ fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
     fs::write(&page, "![](scan.png)").unwrap();
     assert_eq!(Publication::of(project).unwrap().private, [].into(), "our own rule hides no page");
     marked::keep_from_git(project).unwrap();
-    assert_eq!(
-        offered(&fixture),
-        "SUMMARY.md a.md both.png diary.md diary.pdf marks.csv part.md scan.png slides.pdf sum.py"
-    );
+    let released = "SUMMARY.md a.md both.png diary.md scan.png slides.pdf";
+    assert_eq!(offered(&fixture), released, "only a public use releases a file");
     assert!(!project.root().join(front::course::KEPT_FROM_GIT).exists());
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_page_that_git_ignores_cannot_be_included_and_a_clone_does_without_it() {
+    let fixture = Fixture::new(&[
+        (".gitignore", "diary.md"),
+        ("src/SUMMARY.md", "- [A](a.md)\n- [Diary](diary.md)\n"),
+        ("src/a.md", "\n{{#include diary.md}}"),
+        ("src/diary.md", "Monday"),
+    ]);
+    let project = fixture.project();
+    let error = Publication::of(project).unwrap().outline(true).err().unwrap().to_string();
+    assert!(error.starts_with("src/a.md:2: this page is public, but includes"), "{error}");
+    marked::keep_from_git(project).unwrap();
+    let lacking = fs::read_to_string(project.root().join(front::course::KEPT_FROM_GIT));
+    assert_eq!(lacking.unwrap(), "diary.md\n");
 }
 
 #[test]
