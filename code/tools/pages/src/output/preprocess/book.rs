@@ -113,20 +113,22 @@ pub(super) fn with_contents(mut book: Value, contents: &[String]) -> Result<Stri
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
-    use notes::fixture::Fixture;
-    use notes::stock::{mdbook, shuffled};
+    #[cfg(unix)]
+    use notes::{
+        fixture::Fixture,
+        stock::{mdbook, shuffled},
+    };
 
     use super::*;
 
     /// Returns the book that stock mdBook loads from this SUMMARY.md, and ours.
+    #[cfg(unix)]
     fn both(summary: &str) -> [Value; 2] {
         let spy = "[preprocessor.spy]\ncommand = \"sh -c 'cat >book.json; exit 1'\"\n\
             after = ['index']\nrenderers = ['html']\n";
         let fixture = Fixture::new(&[("book.toml", spy), ("src/SUMMARY.md", summary)]);
         mdbook("build", &fixture);
-        let sent = fs::read(fixture.project().root().join("book.json")).expect(summary);
+        let sent = std::fs::read(fixture.project().root().join("book.json")).expect(summary);
         let mut theirs = serde_json::from_slice::<Value>(&sent).unwrap()[1].take();
         let mut forget_text = |chapter: &mut Value| {
             chapter["content"] = json!("");
@@ -152,7 +154,7 @@ mod tests {
             "\n1. [J](PAGE.md)\n   1. [K](PAGE.md)\n\n",
         ];
         let real = Project::find().unwrap().src().join("SUMMARY.md");
-        let mut summaries = vec![fs::read_to_string(real).unwrap()];
+        let mut summaries = vec![std::fs::read_to_string(real).unwrap()];
         for seed in 0..40 {
             let start =
                 shuffled(&["", "# Summary\n\n", "<!-- a -->\n# S\n[Start](s.md)\n\n"], 1, seed);
