@@ -204,7 +204,8 @@ async function afterAnOutage(page) {
 
 async function noticing(page) {
     await page.goto("zoo/links.html");
-    const svg = page.locator("figure.riddle svg").first();
+    // The riddles load in any order, so the first picture that appears may not stay the first.
+    const svg = page.locator("figure.riddle").first().locator("svg");
     await svg.evaluate((svg) => {
         const [first, second] = svg.querySelectorAll("text[data-index][x]");
         const { x, y } = [...svg.querySelectorAll(".run-way")].at(-1).getPointAtLength(30);
