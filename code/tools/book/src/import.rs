@@ -51,6 +51,8 @@ struct Import<'a> {
     name: String,
     /// Whether they are there already, so that nothing is copied.
     is_inside: bool,
+    /// The edited copies that are held back because they show a comment of their originals.
+    showing_comments: BTreeSet<String>,
     report: Vec<String>,
 }
 
@@ -67,10 +69,17 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     // Nothing is copied unless git can be asked which of it a commit would get.
     Commit::of(&project.src())?;
     let (before, old) = (listed_in(project, &name)?, HeldBack::read(project.root())?);
-    let mut import = Import { project, from, name, is_inside, report: Vec::new() };
+    let mut import = Import {
+        project,
+        from,
+        name,
+        is_inside,
+        showing_comments: BTreeSet::new(),
+        report: Vec::new(),
+    };
     let mut ignored = BTreeSet::new();
     let listed = import.bring_in(consent, &mut ignored).and_then(|public| import.list(&public));
-    let Import { from, name, mut report, .. } = import;
+    let Import { name, showing_comments, mut report, .. } = import;
 
     // Private pages may have been copied before a failure.
     let record = out_of_git::update(project, &name, (old, ignored), &mut report)?;
@@ -84,8 +93,14 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     if let Err(error) = listed {
         bail!("{}", [vec![format!("{error:#}")], report].concat().join("\n"));
     }
-    if !is_inside && let Err(error) = withdrawn::refuse_shown_comments(project, &from, &name) {
-        bail!("{error:#}\nApart from that, the import is complete:\n{}", report.join("\n"));
+    // Only the owner can fix these copies, and a warning would be too easy to miss.
+    if !showing_comments.is_empty() {
+        bail!(
+            "these copies in src/{name} are not listed, because they show text that is now a comment in their originals: {}. \
+             Make it a comment there too, and import again.\nApart from that, the import is complete:\n{}",
+            named(&showing_comments),
+            report.join("\n")
+        );
     }
     Ok(report)
 }
@@ -115,7 +130,8 @@ impl Import<'_> {
             ignored.extend(selection.ignored.iter().map(|file| self.below_src(file)));
             copy::run(self, &selection, hashes)?;
             withdrawn::remove_copies(self, &selection, hashes)?;
-            Ok(public)
+            self.showing_comments = withdrawn::unlist_shown_comments(self, &public)?;
+            Ok(&public - &self.showing_comments)
         })
     }
 

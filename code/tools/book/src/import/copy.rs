@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::{Context as _, Result};
 use front::files::{is_unfinished, update};
 use pages::index::public::held_back::make_private_folder;
+use pages::index::public::{says_it_is_private, text_in};
 use pages::paths::PRIVATE_ATTACHMENTS;
 
 use super::record::{self, Hashes, hash};
@@ -68,9 +69,11 @@ fn is_due(import: &mut Import<'_>, file: &str, new: &str, hashes: &mut Hashes) -
     } else if import.is_unedited(file, hashes)? {
         return Ok(true);
     } else if hashes.get(file).is_none_or(|imported| imported != new) {
+        let is_private = |file| text_in(file).is_some_and(|text| says_it_is_private(&text));
+        let mark = if is_private(&to) && !is_private(&from) { " and `publish: false`" } else { "" };
         import.report.push(format!(
             "warning: src/{page} is not replaced, because it may have text that {} lacks: \
-             add any such text to the original, delete the copy, and import again",
+             add any such text{mark} to the original, delete the copy, and import again",
             from.display()
         ));
     }

@@ -310,7 +310,23 @@ fn an_import_fails_if_an_edited_copy_shows_what_has_become_a_comment() {
         write(&fixture, "src/v/a.md", format!("{NOTE}Mine."));
         let error = agreeing(fixture.project(), &fixture.project().root().join("v")).unwrap_err();
         assert!(error.to_string().contains("now a comment"), "{error}");
+        let is_listed = || read_summary(fixture.project()).unwrap().contains("v/a.md");
+        assert!(!is_listed());
+        run(fixture.project(), &fixture.project().root().join("v"), Consent::All).unwrap_err();
+        assert!(!is_listed());
+        write(&fixture, "src/v/a.md", "Mine.");
+        import(&fixture, "v");
+        assert!(is_listed());
     }
+}
+
+#[test]
+fn the_advice_to_delete_a_copy_keeps_its_mark_of_privacy() {
+    let fixture = imported();
+    write(&fixture, "v/a.md", "Changed.");
+    write(&fixture, "src/v/a.md", "---\npublish: false\n---\nMine.");
+    let (report, _) = import(&fixture, "v");
+    assert!(report.contains("and `publish: false` to the original"), "{report}");
 }
 
 #[test]

@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Error, Result, ensure};
+use anyhow::{Context as _, Error, Result};
 use front::course::{is_of_the_course, listed_pages};
 use front::files::replace;
-use front::project::Project;
 use notes::conventions::is_other_version;
 use notes::dialects::{Comments, FrontMatter, visible, without_html_comments};
 use notes::document::Document;
@@ -18,7 +17,7 @@ use pages::index::public::{Publication, attachments, text_in};
 use super::opting_in::Signs;
 use super::record::{Hashes, hash};
 use super::selection::Selection;
-use super::{Import, doubts, is_page, listed_in, named, original, out_of_git, questions};
+use super::{Import, doubts, is_page, named, original, out_of_git, questions};
 
 /// The folder for the copies of deleted originals, by their paths below `src/`. Such a copy may be the
 /// last one.
@@ -163,21 +162,21 @@ fn unused_name(path: &Path) -> PathBuf {
     free
 }
 
-/// Fails if an edited copy in `src/name` publishes what its original now has in a comment. Only the
-/// owner can mend that, and a warning would be too easy to miss.
-pub(super) fn refuse_shown_comments(project: &Project, from: &Path, name: &str) -> Result<()> {
-    let mut found = Vec::new();
-    for page in listed_in(&Publication::of(project)?.project, name)? {
-        let texts =
-            text_in(&project.src().join(&page)).zip(text_in(&from.join(&page[name.len() + 1..])));
-        if texts.is_some_and(|(copy, original)| shows_a_comment_of(&copy, &original)) {
-            found.push(format!(
-                "src/{page} would still publish text that is now a comment in its original: make it one in the copy too"
-            ));
-        }
-    }
-    ensure!(found.is_empty(), "{}", found.join("\n"));
-    Ok(())
+/// Takes the `public` pages out of SUMMARY.md whose edited copies show what is now a comment in their
+/// originals, and returns them.
+pub(super) fn unlist_shown_comments(
+    import: &mut Import<'_>,
+    public: &BTreeSet<String>,
+) -> Result<BTreeSet<String>> {
+    let mut pages = public.clone();
+    pages.retain(|page| {
+        let texts = text_in(&import.copy(page)).zip(text_in(&import.from.join(page)));
+        texts.is_some_and(|(copy, original)| shows_a_comment_of(&copy, &original))
+    });
+    let listed = &pages & &import.listed()?;
+    let listed = listed.iter().map(|page| import.below_src(page)).collect();
+    out_of_git::unlist(import.project, &listed, "show a comment", &mut import.report)?;
+    Ok(pages)
 }
 
 /// Returns whether a copy shows a line that its original has only in a comment.

@@ -1,13 +1,16 @@
 //! The mistakes that leave in doubt what is private. They stop a build and fail a test.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
 
 use anyhow::Result;
 use front::course::is_of_the_course;
 use front::project::Project;
-use notes::dialects::{Comments, FrontMatter, broken_html_comment, visible, without_front_matter};
+use notes::dialects::{
+    Comments, FrontMatter, broken_html_comment, visible, without_front_matter,
+    without_html_comments,
+};
 use notes::document::Document;
 use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
@@ -24,6 +27,7 @@ pub fn of_page(project: &Project, page: &Document) -> Vec<Problem> {
         of_marks(page),
         of_html_comments(page),
         of_includes(project, page),
+        of_revealed_text(project, page),
     ];
     found.into_iter().flatten().chain(idle_marks(page)).collect()
 }
@@ -81,6 +85,42 @@ fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
     let (file, line) = parts(page).into_iter().find(|(file, _)| is_private(file))?;
     // The page's own file decides, because an include in its first line brings front matter along.
     (!is_private(page.name())).then(|| private_part(page.name(), &file, line))
+}
+
+/// Finds included words that their own file hides: its front matter, or lines from inside a comment.
+fn of_revealed_text(project: &Project, page: &Document) -> Option<Problem> {
+    let mut files = BTreeMap::new();
+    for (file, _) in parts(page) {
+        let written = Document::of(&fs::read_to_string(project.root().join(&file)).ok()?);
+        files.insert(file, (without_html_comments(&visible(&written)), written));
+    }
+    if files.is_empty() {
+        return None;
+    }
+    let shown = without_html_comments(&visible(page));
+    // A page that shows Markdown as code means to show all of it.
+    let fences = shown.fences();
+    for number in 1..=shown.text().lines().count() {
+        let start = shown.line(number).start;
+        let origin = shown.origin(start);
+        let Some((own_view, written)) = files.get(origin.file) else { continue };
+        let hidden = &words_in(written, origin.line) - &words_in(own_view, origin.line);
+        if !hidden.is_disjoint(&words_in(&shown, number))
+            && !fences.iter().any(|fence| fence.bytes.contains(&start))
+        {
+            let what = format!(
+                "this include would publish line {} of {}, which is front matter or a comment there: include only the lines that are public",
+                origin.line, origin.file
+            );
+            return Some(Problem::at(page.name(), origin.line_of_page, what));
+        }
+    }
+    None
+}
+
+fn words_in(page: &Document, line: usize) -> BTreeSet<&str> {
+    let words = page.text()[page.line(line)].split(|c: char| !c.is_alphanumeric());
+    words.filter(|word| !word.is_empty()).collect()
 }
 
 /// Finds one of a public page's [`parts`] that git ignores, or that an import has held back.

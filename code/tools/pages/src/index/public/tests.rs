@@ -325,3 +325,19 @@ fn only_a_clone_takes_a_missing_page_for_a_private_one() {
     held_back::HeldBack::default().write(fixture.project()).unwrap();
     assert!(!is_dropped("v/a.md"));
 }
+
+#[test]
+fn an_include_reveals_nothing_that_its_file_hides() {
+    let part = "---\nmark: 12\n---\nopen <!-- a -->\n\n<!--\nsecret\n-->\n\n%%\nsecret\n%%\n";
+    let doubt = |page: &str| {
+        let page = format!("# A\n\n{page}\n");
+        let fixture = Fixture::new(&[("src/a.md", &page), ("part.md", part)]);
+        Publication::of(fixture.project()).unwrap().outline(true).err().map(|it| it.to_string())
+    };
+    for (lines, revealed) in [("", 2), (":7", 7), (":7:8", 7), (":11", 11)] {
+        let error = doubt(&format!("{{{{#include ../part.md{lines}}}}}")).unwrap();
+        assert!(error.contains(&format!("would publish line {revealed} of part.md")), "{error}");
+    }
+    assert_eq!(doubt("{{#include ../part.md:4:}}"), None);
+    assert_eq!(doubt("```text\n{{#include ../part.md}}\n```"), None);
+}
