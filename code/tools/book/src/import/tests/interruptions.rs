@@ -9,7 +9,14 @@ use super::*;
 fn interrupted(fixture: &Fixture) {
     let project = fixture.project();
     let (from, name, is_inside) = find(project, &project.root().join("v")).unwrap();
-    let mut import = Import { project, from: from.clone(), name, is_inside, report: Vec::new() };
+    let mut import = Import {
+        project,
+        from: from.clone(),
+        name,
+        is_inside,
+        showing_comments: BTreeSet::new(),
+        report: Vec::new(),
+    };
     let copy_and_end = |hashes: &mut Hashes| -> Result<()> {
         let selection = selection::files(&mut import, &BTreeSet::from(["a.md".into()]))?;
         copy::run(&mut import, &selection, hashes)?;
