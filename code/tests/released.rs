@@ -1,28 +1,4 @@
-//! The public names of `notebook` in the releases from `af0492c4` to `bb76ad97`, which owners' examples use, and
-//! stored runs. The names of `distsys` are in `released.md`.
-
-#![allow(deprecated, unused_imports, reason = "it is enough that they compile")]
-#![expect(clippy::disallowed_methods, reason = "the released methods must keep working")]
-
-#[rustfmt::skip]
-const _: () = {
-    { use notebook::{Explanation, MUTANT_SURVIVES, Mutant, NEEDS_MORE, Options, Point, Scene, arguments, colour_wanted,
-        conclude, conclude_without, end, full, is_bad, json, listed, own, picture, prelude, print_verdicts, scope,
-        selection, show, show_point, stamps, verdicts}; }
-    { use notebook::json::Json; }
-    { use notebook::own::{Algorithm, Event, Events, Interface, Workload, causal_broadcast, fifo_broadcast, fifo_links,
-        network, raft_broadcast, reliable_broadcast, reliable_links, show_scenario, total_order_broadcast}; }
-    { use notebook::prelude::{Algorithm, Asked, Asks, BTreeMap, BTreeSet, Broadcast, CausalBroadcast, Change, Choice,
-        Choices, Context, Deliver, Effect, Env, Event, Events, ExitCode, Fact, FairLossLink, FifoBroadcast, FifoLink,
-        FifoTotalOrderBroadcast, Indication, IndicationOf, Interface, Layer, Links, LowerRequest, MICROS, MILLIS, Model,
-        Never, NoTimer, NodeId, Nodes, PerNode, Reading, ReliableBroadcast, ReliableLink, Request, RequestOf, SECONDS,
-        SendTo, Service, Stable, Tells, Time, Timing, TotalOrderBroadcast, Value, VecDeque, Workload, causal_broadcast,
-        fifo_broadcast, fifo_links, log_tears, names, network, raft_broadcast, reliable_broadcast, reliable_links,
-        total_order_broadcast}; }
-    { use notebook::prelude::names::{A, B, C, D, E, F}; }
-    { use notebook::scope::{Claims, Scope, Small, plain}; }
-    { use notebook::stamps::{Practice, options}; }
-};
+//! Runs that were stored in earlier versions of their format.
 
 /// Release `041ab92d` played this run. Its script makes a timer late, which version 2 does not allow.
 #[test]

@@ -108,13 +108,9 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Checks the library's interface, and that the snippets of the lessons are strict enough.
+/// Checks the examples in the library's documentation, and that the snippets of the lessons are strict enough.
 fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
     house_rules::check_snippets(project, pages, &compiled.externs, sum);
-    sum.add("snippets of earlier releases", || {
-        let old = Page::read(project, &project.code().join("tests/released.md"))?;
-        snippets::test(project, [&old], &compiled.externs.arguments()).map(CheckResult::from)
-    });
     sum.add("pairs of a lesson and a broken variant", || {
         variants::check(project, pages, &compiled.with_zoo()?)
     });

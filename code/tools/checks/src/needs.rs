@@ -41,11 +41,11 @@ fn is_installed(program: &str) -> bool {
     Command::new(program).arg("--version").output().is_ok()
 }
 
-/// Returns whether the notebook is a clone with the last two releases. A source archive and a shallow clone have none.
+/// Returns whether the notebook is a clone with the last release. A source archive and a shallow clone have none.
 fn has_releases() -> bool {
     let Ok(project) = Project::find() else { return false };
     let releases = shell::read_text(project.root().join(".ci/releases")).unwrap_or_default();
-    releases.lines().nth_back(1).is_some_and(|release| {
+    releases.lines().last().is_some_and(|release| {
         let mut git = Command::new("git");
         git.current_dir(project.root()).env_remove("GIT_DIR").args(["cat-file", "-e", release]);
         git.output().is_ok_and(|output| output.status.success())

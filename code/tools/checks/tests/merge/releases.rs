@@ -19,10 +19,9 @@ const HEADING: &str = "# Study and reference";
 const CHAPTER: &str = "- [Ticks](ticks.md)\n";
 const ADDRESS: &str = "address = \"https://ann.example.org/notes/\"";
 
-/// Returns the releases, from the last to the first.
-fn releases() -> Vec<String> {
+fn last_release() -> String {
     let all = shell::read_text(Project::find().unwrap().root().join(".ci/releases")).unwrap();
-    all.lines().rev().map(str::to_owned).collect()
+    all.lines().last().unwrap().to_owned()
 }
 
 /// Returns a repository with the notebook's history, and no files.
@@ -40,7 +39,7 @@ fn cloned() -> Repository {
 
 /// Returns a file as the last release had it, and as it is now.
 fn then_and_now(clone: &Repository, file: &str) -> [String; 2] {
-    let then = clone.git(&["show", &format!("{}:{file}", releases()[0])]);
+    let then = clone.git(&["show", &format!("{}:{file}", last_release())]);
     let now = fs::read(Project::find().unwrap().root().join(file)).expect(file);
     [then, String::from_utf8_lossy(&now).into_owned()].map(|text| text.replace('\r', ""))
 }
@@ -73,7 +72,7 @@ fn the_lines_that_owners_edit_and_their_neighbours_are_those_of_the_last_release
 fn the_fixtures_and_the_owner_s_files_are_those_of_the_last_release() {
     let (clone, project) = (cloned(), Project::find().unwrap());
     let listed =
-        clone.git(&[&["ls-tree", "-r", "--name-only", &releases()[0]], &FROZEN[..]].concat());
+        clone.git(&[&["ls-tree", "-r", "--name-only", &last_release()], &FROZEN[..]].concat());
     assert!(listed.lines().count() > 50, "{listed}");
     for file in listed.lines() {
         let [then, now] = then_and_now(&clone, file);
@@ -101,41 +100,19 @@ fn work_as_an_owner(fork: &Repository, leaves_a_blank_line: bool) {
     fork.git(&["commit", "--message=My notes"]);
 }
 
-/// Resolves a conflict as the row of the manual says.
-fn resolve(fork: &Repository, file: &str) {
-    let manual = fork.read("src/manual/updating.md");
-    assert!(manual.contains(&format!("\n| `{file}` |")), "the manual has no row for {file}");
-    fork.git(&["checkout", "newer", "--", file]);
-    match file {
-        SUMMARY => fork.replace(file, HEADING, &format!("{CHAPTER}\n{HEADING}")),
-        "book.toml" => fork.replace(file, "# address = ", &format!("{ADDRESS} # ")),
-        _ => panic!("this test does not know the remedy for {file}"),
-    }
-}
-
 #[test]
 #[ignore = "needs the releases and mdBook and --thorough"]
-fn a_fork_of_each_of_the_last_two_releases_merges_and_builds() {
-    let (fork, releases) = (cloned(), releases());
-    fork.git(&["checkout", "--force", "-b", "newer", &releases[0]]);
+fn a_fork_of_the_last_release_merges_and_builds() {
+    let (fork, release) = (cloned(), last_release());
+    fork.git(&["checkout", "--force", "-b", "newer", &release]);
     fork.git(&["rm", "-r", "--quiet", "src", "code"]);
     fork.copy_notebook();
     fork.git(&["add", "--all"]);
     fork.git(&["commit", "--allow-empty", "--message=Newer"]);
-    for (release, leaves_a_blank_line) in
-        releases[..2].iter().flat_map(|release| [(release, true), (release, false)])
-    {
-        fork.git(&["checkout", "-B", "owner", release]);
+    for leaves_a_blank_line in [true, false] {
+        fork.git(&["checkout", "-B", "owner", &release]);
         work_as_an_owner(&fork, leaves_a_blank_line);
-        fork.command(&["merge", "--no-commit", "newer"]).output().unwrap();
-        let conflicts = fork.git(&["diff", "--name-only", "--diff-filter=U"]);
-        println!("{release}, blank line {leaves_a_blank_line}: conflicts in {conflicts:?}");
-        assert!(
-            *release != releases[0] || conflicts.is_empty(),
-            "since the last release: {conflicts}"
-        );
-        conflicts.lines().for_each(|file| resolve(&fork, file));
-        fork.git(&["commit", "--all", "--message=Update"]);
+        fork.git(&["merge", "--no-edit", "newer"]);
         fork.build();
         for (file, text) in [
             ("book/ticks.html", "A tick moves"),

@@ -1,0 +1,73 @@
+//! The names that the docs show outside a whole program: in a sentence, or in a fragment.
+
+use std::collections::BTreeSet;
+
+use notes::document::parser;
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::projects::PROJECTS;
+use super::*;
+
+/// The folders of the crates that readers' programs use.
+const LIBRARIES: [&str; 7] =
+    ["src", "grader/src", "live/src", "net/src", "zoo/src", "problems/src", "examples/notebook"];
+
+/// The words that may stand between `pub` and a name.
+const KEYWORDS: [&str; 8] = ["const", "enum", "fn", "mod", "static", "struct", "trait", "type"];
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
+}
+
+/// Returns the words that a Markdown file has in backticks, or in a block of Rust.
+fn shown_in(file: &Path) -> Vec<String> {
+    let text = fs::read_to_string(file).unwrap();
+    let (mut shown, mut is_rust) = (Vec::new(), false);
+    for event in parser(&text) {
+        match event {
+            Event::Start(Tag::CodeBlock(kind)) => is_rust = format!("{kind:?}").contains("rust"),
+            Event::End(TagEnd::CodeBlock) => is_rust = false,
+            Event::Code(code) => shown.extend(words(&code).map(String::from)),
+            Event::Text(code) if is_rust && !code.contains("{{#") => {
+                let lines = code.lines().filter_map(|line| line.split("//").next());
+                shown.extend(lines.flat_map(words).map(String::from));
+            }
+            _ => {}
+        }
+    }
+    shown
+}
+
+/// Returns the names of the items and fields that are marked `pub`. With `only_visible`, hidden and deprecated ones are left out.
+fn public_names(notebook: &Project, only_visible: bool) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    let folders = LIBRARIES.map(|folder| notebook.code().join(folder));
+    for file in folders.iter().flat_map(|folder| files_below(folder, "rs").unwrap()) {
+        let mut is_hidden = false;
+        for line in fs::read_to_string(file).unwrap().lines().map(str::trim) {
+            if line.starts_with('#') {
+                is_hidden |= line.starts_with("#[doc(hidden)") || line.starts_with("#[deprecated");
+                continue;
+            }
+            let name = line.strip_prefix("pub ").and_then(|rest| {
+                words(rest).find(|word| !KEYWORDS.contains(word)).filter(|word| *word != "use")
+            });
+            names.extend(name.filter(|_| !(is_hidden && only_visible)).map(String::from));
+            is_hidden = false;
+        }
+    }
+    names
+}
+
+#[test]
+#[ignore = "needs the releases and --thorough"]
+fn the_names_in_the_docs_are_still_public() {
+    let mut docs = files_below(&RELEASE.src(), "md").unwrap();
+    docs.extend(files_below(&PROJECTS, "md").unwrap());
+    docs.push(RELEASE.root().join("README.md"));
+    let shown: BTreeSet<_> = docs.iter().flat_map(|file| shown_in(file)).collect();
+    let promised = &shown & &public_names(&RELEASE, true);
+    assert!(promised.len() > 500, "only {} names were found", promised.len());
+    let gone = &promised - &public_names(&NOW, false);
+    assert!(gone.is_empty(), "the docs of the release show these names: {gone:?}");
+}
