@@ -146,11 +146,11 @@
 pub use algorithms::*;
 #[doc(inline)]
 pub use contract::*;
-#[cfg(all(doc, feature = "histories"))]
+#[cfg(feature = "histories")]
 #[doc(inline)]
 pub use histories::{consistency, history};
 
-#[cfg(all(doc, feature = "txn"))]
+#[cfg(feature = "txn")]
 #[doc(inline)]
 pub use histories::txn;
 
@@ -164,38 +164,6 @@ pub use lectures;
 #[cfg(feature = "check")]
 pub use model_checker as check;
 pub use {figures as draw, properties as spec, scenarios, search, simulator as sim};
-
-// These take the place of the modules above, to add the names of earlier releases.
-#[cfg(not(doc))]
-mod old_names;
-#[cfg(all(not(doc), feature = "commit"))]
-pub use old_names::commit;
-#[cfg(all(not(doc), feature = "crdt"))]
-pub use old_names::crdt;
-#[cfg(all(not(doc), feature = "generals"))]
-pub use old_names::generals;
-#[cfg(all(not(doc), feature = "link"))]
-pub use old_names::link;
-#[cfg(all(not(doc), feature = "quorum"))]
-pub use old_names::quorum;
-#[cfg(all(not(doc), feature = "raft_alone"))]
-pub use old_names::raft;
-#[cfg(all(not(doc), feature = "replication"))]
-pub use old_names::replication;
-#[cfg(all(not(doc), feature = "rpc"))]
-pub use old_names::rpc;
-#[cfg(all(not(doc), feature = "lectures"))]
-pub use old_names::runs;
-#[cfg(feature = "txn")]
-#[cfg(not(doc))]
-pub use old_names::txn;
-#[cfg(all(not(doc), feature = "histories"))]
-pub use old_names::{consistency, history};
-#[cfg(not(doc))]
-pub use {
-    old_names::{service, subject},
-    properties, simulator,
-};
 
 /// Histories in the formats of other tools, and recordings of people editing a text.
 #[cfg(feature = "formats")]
@@ -220,8 +188,6 @@ pub mod formats {
 /// ```
 #[cfg(feature = "clock")]
 pub mod clock {
-    #[cfg(not(doc))]
-    pub use crate::old_names::clock::{Told, logical, sync};
     pub use algorithms::clock::*;
 
     /// Arrow labels for readings of clocks and replies of time servers.

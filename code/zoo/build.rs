@@ -120,7 +120,7 @@ impl Zoo {
 
 /// Whether the mutant is to be made: if its topic is, and if no other one was asked for by name.
 fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
-    ONLY.iter().for_each(|name| println!("cargo::rerun-if-env-changed={name}"));
+    println!("cargo::rerun-if-env-changed={ONLY}");
     let feature = match topic.name.trim_end_matches("-harmless") {
         "authenticated" => "auth",
         "broadcasts" => "broadcast",
@@ -137,12 +137,12 @@ fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
     };
     let feature = feature.replace('-', "_").to_uppercase();
     env::var_os(format!("CARGO_FEATURE_{feature}")).is_some()
-        && ONLY.iter().find_map(|name| env::var(name).ok()).is_none_or(|only| only == mutant.name)
+        && env::var(ONLY).ok().is_none_or(|only| only == mutant.name)
 }
 
-/// The variable that names the only mutant to make, and its old name. `cargo book exercise 4 --zoo NAME` sets it, so
+/// The variable that names the only mutant to make. `cargo book exercise 4 --zoo NAME` sets it, so
 /// that readers do not wait for the others, and a mutant that no longer fits does not get in the way.
-const ONLY: [&str; 2] = ["DISTSYS_ONLY_MUTANT", "DISTSYS_ONLY_TWIN"];
+const ONLY: &str = "DISTSYS_ONLY_MUTANT";
 
 /// All mutants, the harmless ones too, each with its number and its topic.
 fn numbered() -> impl Iterator<Item = (u32, &'static Topic, &'static Mutant)> {

@@ -37,7 +37,6 @@ class ProgramDraft extends EventTarget {
         const key = program.isExercise ? `notebook-rust-draft ${site} ${program.main} ${file.module}` : `notebook-rust-edit ${site} ${file.path}`;
         const draft = ProgramDraft.#all.get(key) ?? new ProgramDraft(file.text, key);
         ProgramDraft.#all.set(key, draft);
-        if (!program.isExercise) draft.#adopt(`notebook-edit ${location.pathname} ${program.main} ${program.tab} ${file.text}`);
         return draft;
     }
 
@@ -91,18 +90,6 @@ class ProgramDraft extends EventTarget {
             this.dispatchEvent(new Event("change"));
         } catch {
             // Without storage there is no draft to load.
-        }
-    }
-
-    /** Takes over an edit that an earlier release kept only for the browser's tab. @param {string} key */
-    #adopt(key) {
-        try {
-            const text = sessionStorage.getItem(key);
-            if (text === null || this.isEdited) return;
-            this.write(text);
-            if (!this.isUnsaved) sessionStorage.removeItem(key);
-        } catch {
-            // Without storage there is no such edit.
         }
     }
 }

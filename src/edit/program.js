@@ -31,7 +31,7 @@ class JoinedProgram {
     [/\bdistsys\b/, /\bAlgorithm\b/, /\.main\(\)/],
   ];
 
-    /** The modules that earlier releases' harnesses had, for readers' drafts of those. @type {ProgramFile[]} */
+    /** The modules that a reader's stored draft of a harness may name, although no harness has them. @type {ProgramFile[]} */
     static #RETIRED = [{ tab: "", module: "::terms", text: "pub use distsys::spec::raft_elections::no_outdated_elections;" }];
 
     /** The first statement of `main`, which makes each harness print its verdict as data. */

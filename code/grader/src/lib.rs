@@ -1,8 +1,8 @@
 //! Tells builders whether their algorithm keeps its guarantees, step by step, and if not, where it goes
 //! wrong.
 //!
-//! A project that `cargo book new` has written calls [`test()`] from its tests and [`run()`] from its
-//! program, and gives them a [`Scenario`]: the builder's nodes in the place of the worked ones. What the
+//! A project that `cargo book new` has written calls [`run()`] from its
+//! program, and gives it a [`Scenario`]: the builder's nodes in the place of the worked ones. What the
 //! nodes are made of and what they send is their own affair; the grader sees what is asked of them,
 //! what they tell, and the facts that they report.
 //!
@@ -40,9 +40,7 @@ pub use trials::plan::{Effort, Plan};
 pub use trials::watched::watched;
 pub use verdict::charges::{Why, judged};
 pub use verdict::judge::{Failure, Grade, OnStep, grade, judge};
-pub use verdict::task::{Answer, Cause, Cost, Finding, Player, Shown, Task};
-#[doc(hidden)]
-pub use workers::player::InProcess as Here;
+pub use verdict::task::{Answer, Cause, Cost, Player, Shown, Task};
 pub use workers::player::{InProcess, Limited};
 
 use cli::own_build::{self, Caller};
@@ -51,31 +49,18 @@ use distsys::scenarios::Scenario;
 use std::process::ExitCode;
 use workers::pool;
 
-/// The `main` of the tests: grades the scenario, says how that went, and fails if a step does.
-pub fn test(scenario: Scenario) -> ExitCode {
-    let scenario = with_own_labels(watched(scenario));
-    if pool::is_worker() {
-        return pool::work(&scenario);
-    }
-    ended(cli::grade::grade(&scenario, Caller::Grade))
-}
-
 /// The option with which the tests of a project start its program, so that the nodes are compiled only once.
 const GRADE: &str = "--grade";
 
-/// The `main` of the program: runs the scenario as the options say, and draws what happens. With `--grade`, does what
-/// [`test()`] does.
+/// The `main` of the program: runs the scenario as the options say, and draws what happens. With `--grade`, it grades
+/// the scenario instead, and fails if a step does.
 pub fn run(scenario: Scenario) -> ExitCode {
     let scenario = with_own_labels(watched(scenario));
     if pool::is_worker() {
         return pool::work(&scenario);
     }
     if std::env::args_os().nth(1).is_some_and(|argument| argument == GRADE) {
-        return ended(cli::grade::grade(&scenario, Caller::Program));
+        return ended(cli::grade::grade(&scenario));
     }
     ended(own_build::ensure(Caller::Program).and_then(|()| program::run(&scenario)))
 }
-
-/// The old name of [`OnStep`].
-#[deprecated(note = "renamed to `OnStep`")]
-pub type Told<'a> = OnStep<'a>;

@@ -142,7 +142,7 @@ fn main() -> ExitCode {
             _ => {}
         }
         if which == "slowness" {
-            return grader::test(links::fifo("fifo-link", slow, links::retransmit));
+            return grader::run(links::fifo("fifo-link", slow, links::retransmit));
         }
         let scenario = links::fifo("fifo-link", |_| Misbehaving, links::retransmit);
         if which == "panic in tests" {
@@ -159,10 +159,7 @@ fn main() -> ExitCode {
             };
             return tests.main(Vec::new(), vec![("it is fine", scenario)]);
         }
-        if which.contains("hint") {
-            return grader::run(scenario);
-        }
-        return grader::test(scenario);
+        return grader::run(scenario);
     }
     let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
     let kinds = &KINDS[..if thorough { 11 } else { 9 }];
@@ -202,6 +199,10 @@ fn project(test: &str) -> PathBuf {
 fn again(kind: &str, test: &str) -> Command {
     let mut program = Command::new(std::env::current_exe().expect("it is running"));
     program.env("CARGO_MANIFEST_DIR", project(test)).env(WHICH, kind);
+    let is_graded = KINDS.iter().any(|it| it.0 == kind)
+        && !kind.contains("hint")
+        && !["panic in tests", "strict"].contains(&kind);
+    program.args(is_graded.then_some("--grade"));
     program
 }
 

@@ -11,8 +11,6 @@ use crate::facts::FactValue;
 use crate::lines;
 pub use crate::model::{Links, Model, Nodes, Timing};
 pub use crate::node::{MICROS, MILLIS, NodeId, PerNode, Reading, SECONDS, Time, names};
-#[doc(hidden)]
-pub use crate::old_names::{Asked, Asks, Tells};
 use crate::service::{AtLeast, Broadcast, Deliver, SendTo};
 pub use crate::stable::{Stable, log_tears};
 use crate::stack::Stack;

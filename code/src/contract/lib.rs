@@ -24,7 +24,6 @@ pub mod layer;
 pub mod lines;
 pub mod model;
 pub mod node;
-mod old_names;
 pub mod queue;
 pub mod random;
 pub mod service;

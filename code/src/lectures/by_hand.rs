@@ -112,21 +112,11 @@ impl<N: Node> ByHand<N> {
     pub fn apply_fault(&mut self, fault: Fault) -> Result<(), String> {
         self.0.play(Move::Fault(fault))
     }
-    /// The old name of [`apply_fault`](Self::apply_fault).
-    #[deprecated(note = "renamed to `apply_fault`")]
-    pub fn strike(&mut self, fault: Fault) -> Result<(), String> {
-        self.apply_fault(fault)
-    }
     /// Returns the packets in flight on this link, in the order in which they were sent.
     pub fn in_flight(&self, from: NodeId, to: NodeId) -> Vec<PacketId> {
         let mut packets = self.packets();
         packets.retain(|id| (id.from, id.to) == (from, to));
         packets.sort_unstable();
         packets
-    }
-    /// The old name of [`in_flight`](Self::in_flight).
-    #[deprecated(note = "renamed to `in_flight`")]
-    pub fn under_way(&self, from: NodeId, to: NodeId) -> Vec<PacketId> {
-        self.in_flight(from, to)
     }
 }

@@ -86,6 +86,3 @@ fn played(trace: &TraceOf<MessengerLink>, generals: u32) -> Played {
     };
     Played::new(trace.text(), Style { names, label: words, ..Style::default() })
 }
-
-#[doc(hidden)]
-pub use MessengerLink as Saying;

@@ -37,10 +37,7 @@ pub mod shared_data;
 pub mod transactions;
 mod unfailing;
 mod via_a_user;
-#[cfg(feature = "with_options")]
-pub mod with_options;
 
-use algorithms::raft::course::Raft;
 use contract::layer::Request;
 use contract::node::{MILLIS, NodeId};
 use figures::annotations::Annotations;
@@ -160,9 +157,4 @@ pub fn arrivals(packets: &[(NodeId, NodeId, u64, Option<u64>)]) -> Script {
         (PacketId { from, to, ordinal, copy: 0 }, fate)
     };
     Script { fates: packets.iter().map(fate).collect(), ..Script::calm() }
-}
-
-/// Builds a node of Raft. `with_options` has a function of this name too.
-fn as_on_the_slides(n: u32) -> Raft<raft::Word> {
-    Raft::new(n)
 }

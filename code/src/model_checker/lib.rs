@@ -57,8 +57,6 @@ mod stage;
 pub mod symmetry;
 mod time;
 
-#[doc(hidden)]
-pub use GlobalState as Situation;
 pub use bounds::{Bound, Bounds};
 pub use finish::Unsettled;
 pub use rename::{Rename, Renaming};

@@ -268,10 +268,3 @@ impl Execution {
         nodes.filter(move |(node, steps)| *node != sender && has(steps)).map(|(node, _)| node)
     }
 }
-
-/// The old name of [`NodeStep`].
-#[doc(hidden)]
-pub use self::NodeStep as Step;
-
-#[doc(hidden)]
-pub use ExecutionTerms as Words;

@@ -13,9 +13,6 @@ use properties::{fair_loss_link, reliable_link};
 use simulator::random::{Draws, below};
 use simulator::{Delay, FaultMenu, Forging, Network, Node, Rate, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenario of the notebook's own link.
 pub fn scenarios() -> Vec<Scenario> {
     vec![link("authenticated-link", Authenticated::new)]
@@ -60,12 +57,6 @@ pub fn tamper(packet: &Sealed<Word>, draws: &mut Draws) -> Sealed<Word> {
         }
     }
     packet
-}
-
-/// The old name of [`guarantees`].
-#[deprecated(note = "renamed to `guarantees`")]
-pub fn promises<S: Link>() -> Vec<Property<S>> {
-    guarantees()
 }
 
 /// Returns the guarantees of the link.

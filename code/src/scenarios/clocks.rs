@@ -12,9 +12,6 @@ use simulator::clock::LocalClock;
 use simulator::random::{Draws, below};
 use simulator::{Clocks, Delay, Fault, FaultMenu, Network, Node, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![ntp("ntp", Discipline::new, |servers, requests, work| {

@@ -26,9 +26,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use workload::workload;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// The algorithms as the notebook explains them.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -18,9 +18,6 @@ use simulator::printed::{Form, Printed};
 use simulator::{FaultMenu, Network, Partitions, Script};
 use std::collections::BTreeMap;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

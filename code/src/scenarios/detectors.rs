@@ -13,9 +13,6 @@ use properties::failure_detector;
 use simulator::printed::Printed;
 use simulator::{Delay, FaultMenu, Network, Script, Synchrony};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

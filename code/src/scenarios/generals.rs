@@ -14,9 +14,6 @@ use simulator::printed::Printed;
 use simulator::random::{Draws, below};
 use simulator::{Delay, FaultMenu, Network, Node, Partitions, Rate, Script, Synchrony};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![oral("oral-messages", OralMessages::new), trade("sale", Trade::both)]

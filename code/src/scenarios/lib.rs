@@ -79,7 +79,6 @@ pub mod links;
 pub mod logical;
 #[cfg(feature = "raft")]
 mod object;
-mod old_names;
 mod parameters;
 #[doc(hidden)]
 pub mod plain;
@@ -137,8 +136,6 @@ pub use catalogue::scenarios;
 pub use closures::Check;
 pub use definition::{Definition, Draw, NamedFaults, Obligation, Setting};
 pub use judge::{Outcome, Outcomes};
-#[allow(deprecated, reason = "the old names go on working")]
-pub use old_names::*;
 pub use parameters::{Parameter, Parameters};
 pub use premise::{Circumstances, Premise};
 pub use run::{GENERATED, Heal, Report, Run, VERSION, WITH_LATE_TIMERS};

@@ -14,9 +14,6 @@ use simulator::{Delay, FaultMenu, Network, Node, Script};
 /// Message between the nodes.
 pub type Word = String;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own clocks.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -10,9 +10,6 @@ use figures::{Show, Style};
 use properties::{quorums, registers};
 use simulator::{Delay, Fate, Fault, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

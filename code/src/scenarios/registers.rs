@@ -21,9 +21,6 @@ use std::sync::Arc;
 
 pub use crate::register_labels::style;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

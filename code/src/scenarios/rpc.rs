@@ -14,9 +14,6 @@ use properties::rpc;
 use simulator::printed::{Form, Printed};
 use simulator::{Delay, FaultMenu, Network, Node, Partitions, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -18,9 +18,6 @@ use contract::service::*;
 use properties::{registers, transactions};
 use simulator::{Clocks, Delay, Fault, FaultMenu, Network, Rate, Script, Synchrony};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithm, over two different broadcasts.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -16,9 +16,6 @@ use simulator::printed::Printed;
 use simulator::{Clocks, Delay, Fault, FaultMenu, Network, Script};
 use std::collections::BTreeSet;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![scenario(definitions::commit_wait().called("commit-wait"), CommitWait::new)]

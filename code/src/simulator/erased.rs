@@ -5,8 +5,6 @@
 //! nodes.
 
 use crate::Node;
-#[doc(hidden)]
-pub use crate::old_names::Words;
 use crate::script::Script;
 use crate::trace::{Terms, Text, Trace};
 use crate::trace_text::Translation;

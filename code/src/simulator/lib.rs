@@ -41,7 +41,6 @@ pub mod knobs;
 pub mod marks;
 pub mod menu;
 pub mod network;
-mod old_names;
 // `pending` is public for the model checker, which chooses the next event itself.
 mod apply_fault;
 mod past;

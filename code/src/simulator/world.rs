@@ -213,13 +213,6 @@ impl<N: Node> World<N> {
         if let Err(problem) = self.check(&fault) {
             panic!("{problem}");
         }
-        // Programs for earlier releases schedule the plan of their menu themselves.
-        for place in 0..self.from_menu.len() {
-            if self.from_menu[place].0 == at && self.from_menu[place].1 == fault {
-                self.from_menu.swap_remove(place);
-                return;
-            }
-        }
         let ordinal = self.faults;
         self.faults += 1;
         if let Fault::Clock(node, clock) = fault {

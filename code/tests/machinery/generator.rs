@@ -147,7 +147,6 @@ fn a_world_plays_the_faults_of_its_menu_once() {
     let by_hand = played(planned(world().with_network_of(&menu)));
     assert!(by_hand.records.iter().any(|it| matches!(it.what, What::Crash { .. })));
     assert_eq!(played(world().with_menu(&menu)), by_hand);
-    assert_eq!(played(planned(world().with_menu(&menu))), by_hand);
     let calm = distsys::sim::Script::calm;
     assert_eq!(
         played(world().with_menu(&menu).with_script(calm())),

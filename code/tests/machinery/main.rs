@@ -11,7 +11,6 @@ mod fuzz;
 mod generator;
 mod grading;
 mod lab;
-mod old_names;
 mod one_search;
 mod one_verdict;
 mod sizes;

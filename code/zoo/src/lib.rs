@@ -217,12 +217,6 @@ pub fn mutants_of(scenario: &str) -> Vec<(&'static str, Scenario)> {
     built(TOPICS, scenario)
 }
 
-/// The old name of [`mutants_of`], kept for builders' projects.
-#[deprecated(note = "renamed to `mutants_of`")]
-pub fn twins_of(scenario: &str) -> Vec<(&'static str, Scenario)> {
-    mutants_of(scenario)
-}
-
 /// Returns correct solutions: the original and its harmless variants.
 pub fn correct(scenario: &str) -> Vec<(&'static str, Scenario)> {
     let original = distsys::scenarios::scenarios().into_iter().find(|it| it.name == scenario);

@@ -1,6 +1,5 @@
 //! The program of an algorithm of one's own, with its options, its figure for a page and its live lab.
 
-mod below;
 mod command;
 mod course;
 mod lab;
@@ -10,10 +9,12 @@ use distsys::sim::{Node, TraceOf};
 use distsys::spec::{Kind, Verdict};
 use std::process::ExitCode;
 
-pub use below::*;
 pub use course::show_scenario;
 use description::subject as search;
-pub use distsys::prelude::{Event, Events, Interface, Workload};
+pub use distsys::prelude::{
+    Event, Events, Interface, Workload, causal_broadcast, fifo_broadcast, fifo_links, network,
+    raft_broadcast, reliable_broadcast, reliable_links, total_order_broadcast,
+};
 
 /// A [`distsys::Algorithm`] whose `main` has options and draws for pages. That needs the labs, which build on `distsys`.
 pub struct Algorithm<R: Value, I: Value>(distsys::Algorithm<R, I>);

@@ -23,7 +23,7 @@ Options:
   --help        this text";
 
 /// Grades the scenario, and returns whether it passes all steps.
-pub(crate) fn grade(scenario: &Scenario, caller: Caller) -> Result<bool, String> {
+pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
     let Some(effort) = effort().map_err(|error| format!("{error}\n\n{HELP}"))? else {
         println!("{HELP}");
         return Ok(true);
@@ -31,7 +31,7 @@ pub(crate) fn grade(scenario: &Scenario, caller: Caller) -> Result<bool, String>
     if shell::selected_tests(&["grade"], std::env::args_os().skip(1)).is_empty() {
         return Ok(true);
     }
-    own_build::ensure(caller)?;
+    own_build::ensure(Caller::Program)?;
     let template = Template::of_scenario(scenario.name)?;
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());
@@ -39,9 +39,6 @@ pub(crate) fn grade(scenario: &Scenario, caller: Caller) -> Result<bool, String>
     let Some(failure) = &grade.failure else {
         stored::forget();
         println!("\n{}", passed(all, &grade, Some(&worked(template)?), |task| pool.ask(task))?);
-        if let Some(note) = unchecked(template, scenario) {
-            println!("\n{note}");
-        }
         if effort != Effort::Thorough {
             println!("To try twenty times as many runs: cargo test -- --thorough");
         }
@@ -76,20 +73,6 @@ fn steps(
     let passed = grade.failure.as_ref().map_or(template.steps.len(), |failure| failure.step);
     note_steps(&project(), passed, template.steps.len());
     Ok((all, grade))
-}
-
-/// Returns a note if the project's `main.rs`, as an earlier release wrote it, leaves something unchecked.
-fn unchecked(template: &Template, scenario: &Scenario) -> Option<String> {
-    let (guarantee, what) = match template.name {
-        "two-phase-commit" => ("committed_data::readable", "The committed data were"),
-        "quorum-register" => ("quorums::no_stale_read", "Gets of other nodes' values were"),
-        "commit-wait" => ("transactions::as_requested", "Needless aborts were"),
-        _ => return None,
-    };
-    let call = template.made_of("mine");
-    let advice = "To check them, change the line with `grader::run` in src/main.rs to";
-    let is_checked = scenario.promises.iter().any(|it| it.name == guarantee);
-    (!is_checked).then(|| format!("{what} not checked. {advice}\n  grader::run({call})\n"))
 }
 
 /// Reads the effort from the options; `None` if they ask for help.

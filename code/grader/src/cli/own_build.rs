@@ -21,8 +21,6 @@ const CLEANED: &str = "NOTEBOOK_CLEANED";
 pub(crate) enum Caller {
     /// `src/main.rs`, or another program.
     Program,
-    /// `tests/grade.rs`, which calls the grader itself in projects of the first release.
-    Grade,
     /// `tests/own.rs`.
     OwnTests,
 }
@@ -59,7 +57,6 @@ pub(crate) fn ensure(caller: Caller) -> Result<(), String> {
     let name = program.file_stem().unwrap_or_default().to_string_lossy();
     let mut again = match caller {
         Caller::Program => cargo(&["run", "--bin", &name]),
-        Caller::Grade => cargo(&["test", "--test", "grade"]),
         Caller::OwnTests => cargo(&["test", "--test", "own", "--features", "zoo"]),
     };
     again.arg("--").args(env::args_os().skip(1)).env(AGAIN, "1");

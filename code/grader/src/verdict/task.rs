@@ -148,9 +148,6 @@ pub struct Shown {
     pub conflict: Vec<String>,
     /// The last event at the node that went wrong, in words.
     pub last_event: String,
-    /// Always `None`. See [`Shown::cause`].
-    #[doc(hidden)]
-    pub finding: Option<(Finding, String)>,
     /// The time at which something went wrong, and at which the run is cut off; `None` if the
     /// violation is that something never happens.
     pub wrong_at: Option<Time>,
@@ -178,16 +175,6 @@ pub struct Cause {
     pub summarised: Vec<usize>,
     /// The records and times of the events on which the summary focuses, and at which a debugger stops.
     pub marked: Vec<(usize, Time)>,
-}
-
-/// A suspected line. The grader suspects none; the type exists for programs that name it.
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
-    pub function: String,
-    pub line: String,
-    pub evidence: String,
-    pub record: usize,
 }
 
 /// The cost of a solution in a few runs without faults.

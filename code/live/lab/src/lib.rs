@@ -32,8 +32,6 @@ pub use model::assumptions::Assumptions;
 pub use model::board::{Board, InReport};
 pub use model::challenge::Progress;
 pub use model::chapter::Chapter;
-#[doc(hidden)]
-pub use model::explorer::Rendering as Scene;
 pub use model::explorer::{Explorer, Rendering};
 pub use model::intervention::{Ask, Asked, Intervention, Offer};
 pub use model::lab::Lab;

@@ -22,10 +22,6 @@ pub mod two_phase;
 pub mod view;
 mod words;
 
-/// The old name of [`project`], which builders' projects use.
-#[doc(hidden)]
-pub use project as own;
-
 use crate::log::say;
 use crate::server;
 use algorithms::Algorithm;

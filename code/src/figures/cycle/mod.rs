@@ -104,7 +104,3 @@ fn shown(text: &str) -> String {
     }
     start
 }
-
-/// The old name of [`CycleStep`].
-#[deprecated(note = "renamed to `CycleStep`")]
-pub type Step = CycleStep;

@@ -7,8 +7,8 @@ pub mod shown;
 
 pub(super) use elections::RUNS;
 
-use super::Raft;
 use crate::by_hand::ByHand;
+use algorithms::raft::course::Raft;
 use contract::layer::Layer;
 use contract::node::NodeId;
 use contract::service::{Broadcast, FifoTotalOrderBroadcast};
@@ -22,7 +22,7 @@ pub type Run<N = Raft<Word>> = ByHand<N>;
 
 /// Creates nodes of Raft on a calm network, with these pending requests.
 pub fn world(n: u32, requests: &[(NodeId, Word)]) -> World<Raft<Word>> {
-    world_of(super::as_on_the_slides(n), n, requests)
+    world_of(Raft::new(n), n, requests)
 }
 
 /// Creates copies of `node` on a calm network, with these pending requests.

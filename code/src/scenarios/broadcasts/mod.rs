@@ -5,8 +5,6 @@ mod hunts;
 mod own_late;
 
 pub use guarantees::WordBroadcast;
-#[doc(hidden)]
-pub use guarantees::WordBroadcast as Words;
 pub use own_late::{Own, OwnLate};
 
 use crate::world::Opened;
@@ -27,9 +25,6 @@ use simulator::erased::Erased;
 
 /// Message of the examples.
 pub type Word = String;
-
-#[doc(hidden)]
-pub use self::scenarios as subjects;
 
 /// Returns the scenarios of the notebook's own broadcasts.
 pub fn scenarios() -> Vec<Scenario> {

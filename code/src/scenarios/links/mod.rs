@@ -15,9 +15,6 @@ use simulator::random::{Draws, below};
 /// Message of the examples.
 pub type Word = String;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own links.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -36,9 +36,6 @@ use contract::service::{Broadcast, FifoTotalOrderBroadcast};
 use properties::{raft, reliable_broadcast, total_order};
 use simulator::Node;
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Message of the examples.
 type Word = String;
 

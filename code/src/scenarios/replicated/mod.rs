@@ -25,9 +25,6 @@ use properties::replicated_state;
 use simulator::printed::Printed;
 use simulator::{FaultMenu, Network, Node, Partitions, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -4,14 +4,10 @@ mod ground;
 mod maps;
 mod texts;
 
-#[doc(hidden)]
-pub use crate::shared_guarantees::WordMap as Words;
 pub use crate::shared_guarantees::{
     WordMap, convergent, exchanged, identified, multi_value, ordered,
 };
 pub use ground::DefaultStack;
-#[doc(hidden)]
-pub use ground::DefaultStack as Ground;
 pub use maps::map;
 pub use texts::text;
 
@@ -21,9 +17,6 @@ use algorithms::transform::ServerOrder;
 use contract::model::Links;
 use contract::node::SECONDS;
 use simulator::{Clocks, FaultMenu, Network, Partitions, Script};
-
-#[doc(hidden)]
-pub use self::scenarios as subjects;
 
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {

@@ -16,9 +16,6 @@ use figures::{Show, Style};
 use properties::shared_map;
 use simulator::{Fault, FaultMenu, Network, Node, Partitions, Script};
 
-#[doc(hidden)]
-pub use self::scenarios as subjects;
-
 /// Returns the scenarios of the notebook's own algorithms.
 pub fn scenarios() -> Vec<Scenario> {
     vec![

@@ -305,7 +305,3 @@ impl Iterator for Variations<'_> {
         Some(Ok(next))
     }
 }
-
-/// The old name of [`RunChange`].
-#[doc(hidden)]
-pub use self::RunChange as Change;

@@ -96,7 +96,7 @@ fn a_node_whose_removal_is_committed_stands_only_if_its_log_ends_in_a_later_term
     }
 }
 
-/// The projects of earlier releases do not report their members.
+/// A builder's nodes need not report their members.
 #[test]
 fn termination_is_also_checked_without_the_fact_about_members() {
     let mut world = world(vec![Node::new(3).with_members([A, B]); 3]);

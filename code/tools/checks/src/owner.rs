@@ -201,15 +201,6 @@ fn a_table_that_is_wrong_about_the_course_fails_only_the_check_of_the_course() {
 }
 
 #[test]
-fn an_owner_s_row_in_a_committed_table_is_noticed() {
-    for (row, is_own) in [("[1](a/index.md)", true), ("[1](introduction.md)", false)] {
-        let page = format!("<!-- generated: sections -->\n{row}\n<!-- end -->\n");
-        let copy = Fixture::new(&[("src/introduction.md", &page), ("src/a/README.md", "")]);
-        assert_eq!(tables::has_own_rows(copy.project()).unwrap(), is_own);
-    }
-}
-
-#[test]
 fn no_command_overwrites_what_a_person_wrote() {
     let copy = notebook();
     // With an owner's pages, `bless` would not even try to write the tables.

@@ -99,30 +99,14 @@ fn judge(files: Vec<File>, can_bless: bool) -> (usize, Vec<Problem>) {
     (passed, problems)
 }
 
-/// Compares the owner's files. Prints a note if the course's files have entries of the owner.
+/// Compares the owner's files.
 fn compare_own(project: &Project) -> Result<Vec<File>> {
-    if has_own_rows(project)? {
-        println!(
-            "note: an earlier release wrote your pages into the course's tables, where they conflict with updates; \
-             see the last section of src/manual/updating.md"
-        );
-    }
     let (name, wanted) = cards::compare_own(project)?;
     let mut files = vec![File::whole(project, name, wanted, false)?];
     if let Some(wanted) = exercise_index::wanted(project)? {
         files.push(File::whole(project, exercise_index::FILE, wanted, false)?);
     }
     Ok(files)
-}
-
-/// Returns whether a committed table of the introduction links to a page of the owner.
-pub(crate) fn has_own_rows(project: &Project) -> Result<bool> {
-    let text = file::read(project, "src/introduction.md")?;
-    let tables: String =
-        generated::blocks(&Document::of(&text)).iter().map(|block| block.text).collect();
-    let pages = listed_pages(project).map_err(Error::msg)?;
-    let mut own = pages.iter().filter(|page| !is_of_the_course(&format!("src/{page}")));
-    Ok(own.any(|page| tables.contains(tables::link("", "", page, "").trim_start_matches('['))))
 }
 
 /// Reads the course's files with generated text, and generates that text again.

@@ -12,7 +12,7 @@ pub const CRATE: &str = "my_code";
 pub const FOLDER: &str = "code/my_code";
 
 /// The modules that the course declares in `code/src/lib.rs`.
-const OF_THE_COURSE: [&str; 3] = ["clock", "formats", "old_names"];
+const OF_THE_COURSE: [&str; 2] = ["clock", "formats"];
 
 /// Returns whether the notebook has the owner's crate.
 pub fn has_crate(project: &Project) -> bool {

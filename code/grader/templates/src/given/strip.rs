@@ -1,13 +1,13 @@
 //! Removes the parts of a worked algorithm that only the notebook needs.
 
 use std::ops::Range;
-use syntax::{Item, Kind};
+use syntax::Item;
 
-/// Returns the source without its module documentation, pseudocode, anchors, expected lints, unit tests and old names.
+/// Returns the source without its module documentation, pseudocode, anchors, expected lints and unit tests.
 pub(super) fn for_builders(source: &str) -> Result<String, syntax::Error> {
     let source = &without_pseudocode(source);
     let items = syntax::parse(source)?;
-    let is_unwanted = |item: &&Item| is_old_name(item) || item.has_attribute("cfg(test)");
+    let is_unwanted = |item: &&Item| item.has_attribute("cfg(test)");
     let attributes = syntax::with_members(&items).into_iter().flat_map(|item| &item.attributes);
     let lints =
         attributes.filter(|it| it.content.starts_with("expect(")).map(|it| it.range.clone());
@@ -24,13 +24,6 @@ fn without_pseudocode(source: &str) -> String {
         text.contains("ANCHOR: pseudocode").then(|| start..start + text.len() + "*/".len())
     };
     without(source, source.match_indices("/*").filter_map(comment))
-}
-
-/// Returns whether the item is an alias that only keeps old code compiling.
-fn is_old_name(item: &Item) -> bool {
-    let marks = ["doc(hidden)", "deprecated", "allow(deprecated"];
-    matches!(item.kind, Kind::Use(_) | Kind::Type(_))
-        && marks.iter().any(|it| item.has_attribute(it))
 }
 
 /// Returns the source without these ranges. Lines that become empty go too, and so does the blank line before a
@@ -69,14 +62,10 @@ no state
 ANCHOR_END: pseudocode
 */
 use std::fmt;
-#[doc(hidden)]
-pub use crate::old_names::thing::{
-    Kept,
-};
 
 impl Thing {
     // ANCHOR: new
-    /// The old name of a thing is forgotten.
+    /// Makes a thing.
     #[expect(
         clippy::new_without_default,
     )]
@@ -84,20 +73,14 @@ impl Thing {
     // ANCHOR_END: new
 }
 
-/// Any comment.
-#[deprecated]
-pub type Item = Thing;
-
-#[allow(deprecated)]
-pub use part::Step;
-
 #[cfg(test)]
 mod tests {
     #[expect(unused)]
     fn helper() {}
 }
 ";
-        let expected = "use std::fmt;\n\nimpl Thing {\n    /// The old name of a thing is forgotten.\n    fn new() {}\n}\n";
+        let expected =
+            "use std::fmt;\n\nimpl Thing {\n    /// Makes a thing.\n    fn new() {}\n}\n";
         assert_eq!(for_builders(source).unwrap(), expected);
     }
 }

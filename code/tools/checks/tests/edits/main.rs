@@ -95,7 +95,7 @@ fn private_methods(code: &str) -> impl Iterator<Item = &str> {
     own.flat_map(str::lines).filter_map(|it| Some(it.strip_prefix("    fn ")?.split_once("(&")?.0))
 }
 
-/// Follows the manual's examples of a module and an algorithm, both in the owner's crate and in the places of earlier releases.
+/// Follows the manual's examples of a module and an algorithm, both in the owner's crate and in the library itself.
 fn extend(copy: &Copy) {
     for (folder, package) in [("code", "distsys"), ("code/my_code", "my_code")] {
         assert!(

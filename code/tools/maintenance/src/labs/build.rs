@@ -113,7 +113,7 @@ pub(super) fn command(
     cargo.env("CARGO_ENCODED_RUSTFLAGS", flags(project, toolchain.sysroot()));
     cargo.env("CARGO_INCREMENTAL", "0");
     // With one of these, the zoo would have a single mutant.
-    cargo.env_remove("DISTSYS_ONLY_MUTANT").env_remove("DISTSYS_ONLY_TWIN");
+    cargo.env_remove("DISTSYS_ONLY_MUTANT");
     Ok(cargo)
 }
 

@@ -6,16 +6,8 @@ use super::tokens::Token;
 
 /// Features that bundles lack, most because of their crates. All other features are topics, and a snippet gets the part of them that
 /// it reaches.
-pub(super) const WITHOUT: [&str; 8] = [
-    "\"lines\"",
-    "\"with_options\"",
-    "\"auth\"",
-    "\"check\"",
-    "\"formats\"",
-    "\"par\"",
-    "\"thorough\"",
-    "\"txn\"",
-];
+pub(super) const WITHOUT: [&str; 7] =
+    ["\"lines\"", "\"auth\"", "\"check\"", "\"formats\"", "\"par\"", "\"thorough\"", "\"txn\""];
 
 /// The same but the first, because a reader's module tells the judge its lines.
 pub(super) const WITHOUT_IN_GUESTS: &[&str] = WITHOUT.split_at(1).1;

@@ -215,11 +215,8 @@ impl<'a> Tree<'a> {
     /// Returns whether an item is in the owner's crate, or in a module that they have added to the facade. The guesses that
     /// keep a bundle small are tested only on the course's code.
     pub(super) fn is_an_owners(&self, id: Id) -> bool {
-        let is_old = |module| self.is_inside(id, module);
-        match self.crate_of(id) {
-            ROOT => !self.named(ROOT, "old_names").any(is_old),
-            other => self.items[other].name == owner::CRATE,
-        }
+        let home = self.crate_of(id);
+        home == ROOT || self.items[home].name == owner::CRATE
     }
 
     /// Returns the module that an item is in, or the item itself if it is one.

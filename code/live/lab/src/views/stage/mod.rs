@@ -13,8 +13,6 @@ use distsys::sim::printed::Printed;
 use distsys::sim::{EventId, What};
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::model::played::NodeState as Scene;
 pub use crate::model::played::NodeState;
 pub(crate) use node_states::node_states;
 pub use timers::Timer;
