@@ -1,8 +1,8 @@
 //! Runs that break a guarantee: whether that is bad luck, and what a test prints.
 
+use crate::strict::{Strict, smallest};
 use distsys::draw::terminal;
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::smallest;
 
 /// The most requests in a run that is shrunk. Each attempt is judged anew, so a larger run would take minutes.
 const SHRUNK: u32 = 40;
@@ -14,7 +14,7 @@ pub(crate) fn explained(scenario: &Scenario, run: &Run, guarantee: &str) -> Stri
     let report = if scenario.requests_of(run).expect("the run fits") <= SHRUNK {
         smallest(scenario, run, guarantee).expect("the run fits").1
     } else {
-        run.report(scenario).expect("the run fits")
+        run.strict_report(scenario).expect("the run fits")
     };
     let why = &report.breaks(guarantee).expect("it is still broken").explanation;
     let picture = terminal(&report.trace, false, &scenario.style);

@@ -4,6 +4,7 @@
 use crate::effort;
 use crate::failure::{explained, is_only_slow};
 use crate::golden;
+use crate::strict::Strict;
 use crate::swarm::{Swarm, from_one_node};
 use distsys::scenarios::{Report, Run, Scenario};
 use distsys::search::Search;
@@ -101,7 +102,7 @@ impl Trial {
             [self.menus, self.swarm].map(|(usual, most)| effort::seeds(usual, most));
         let (swarm, mut seen) = (Swarm::of(scenario), Seen::default());
         let play = |run: Run, seen: &mut Seen| {
-            let report = run.report(scenario).expect("it can be run");
+            let report = run.strict_report(scenario).expect("it can be run");
             assert!(report.promised, "{} is asked for more than it guarantees", scenario.name);
             assert_kept(scenario, &run, &report);
             seen.add(&report, self.indications);
@@ -192,15 +193,15 @@ fn is_fault(what: &What<Text>) -> bool {
 /// Panics if a search has found a run that goes wrong.
 pub fn assert_found_nothing(scenario: &Scenario, found: Result<Option<Run>, String>) {
     if let Some(run) = found.expect("its runs fit") {
-        assert_kept(scenario, &run, &run.report(scenario).expect("it can be run"));
+        assert_kept(scenario, &run, &run.strict_report(scenario).expect("it can be run"));
     }
 }
 
 /// Plays each scripted hunt of the scenario, and panics if one breaks a guarantee.
 pub fn assert_hunts_kept(scenario: &Scenario) {
     for run in scenario.hunts().into_iter().filter(|hunt| hunt.script != Script::default()) {
-        if !run.broken(scenario).expect("it can be run").is_empty() {
-            assert_kept(scenario, &run, &run.report(scenario).expect("it can be run"));
+        if !run.strictly_broken(scenario).expect("it can be run").is_empty() {
+            assert_kept(scenario, &run, &run.strict_report(scenario).expect("it can be run"));
         }
     }
 }

@@ -6,6 +6,7 @@ pub mod hunts;
 pub mod maps;
 pub mod mutants;
 pub mod programs;
+pub mod strict;
 pub mod swarm;
 pub mod systems;
 

@@ -2,8 +2,8 @@
 
 use crate::effort;
 use crate::golden;
+use crate::strict::{Strict, smallest};
 use distsys::scenarios::{Report, Run, Scenario, scenarios, search};
-use distsys::search::smallest;
 use distsys::spec::Kind;
 use std::collections::BTreeMap;
 use zoo::{Mutant, TOPICS, Topic};
@@ -49,7 +49,8 @@ pub fn each_breaks_its_property(topic: &Topic) -> Vec<Report> {
     }
     golden::check(&format!("zoo-{}-count.txt", topic.name), &topic.mutants.len().to_string());
     let run = |(mutant, small): (&Mutant, Run)| {
-        let report = small.report(&mutant.scenario().expect("it is built")).expect("it can be run");
+        let report =
+            small.strict_report(&mutant.scenario().expect("it is built")).expect("it can be run");
         assert!(report.breaks(mutant.breaks).is_some(), "{} survives", mutant.name);
         assert!(report.promised, "{}: the smallest run stays within the model", mutant.name);
         report
@@ -75,7 +76,7 @@ fn replayed(row: &str, mutant: &Mutant) -> Option<String> {
     let lines: Vec<_> = row.lines().map(str::trim).collect();
     let [name, found, _, run] = lines[..] else { return None };
     let scenario = mutant.scenario().expect("it is built");
-    let report = serde_json::from_str::<Run>(run).ok()?.report(&scenario).ok()?;
+    let report = serde_json::from_str::<Run>(run).ok()?.strict_report(&scenario).ok()?;
     let why = &report.breaks(mutant.breaks)?.explanation;
     let (found, records) = (found.rsplit_once(", ")?.0, report.trace.records.len());
     let is_same = found.starts_with(&format!("breaks {},", mutant.breaks));
@@ -84,7 +85,9 @@ fn replayed(row: &str, mutant: &Mutant) -> Option<String> {
 
 fn row_of_smallest(mutant: &Mutant) -> String {
     let (run, _) = found(mutant);
-    let (small, report) = mutant.smallest(&run).expect("its runs can be run");
+    let small = mutant.smallest(&run).expect("its runs can be run");
+    let report =
+        small.strict_report(&mutant.scenario().expect("it is built")).expect("it can be run");
     let violation =
         report.breaks(mutant.breaks).expect("the smallest run breaks the same property");
     format!(
@@ -179,5 +182,5 @@ pub fn these_survive(originals: &[Scenario], topic: &Topic) {
 /// Returns whether a scenario, in the place of the mutant's original, keeps the mutant's property in its smallest run.
 pub fn survives(original: &Scenario, mutant: &Mutant, small: Run) -> bool {
     let run = Run { subject: mutant.scenario.to_string(), ..small };
-    run.report(original).expect("its runs can be run").breaks(mutant.breaks).is_none()
+    run.strict_report(original).expect("its runs can be run").breaks(mutant.breaks).is_none()
 }

@@ -9,7 +9,7 @@ fn a_run_of_version_3_keeps_its_late_timer() {
     let run: Run = serde_json::from_str(include_str!("fuzz/corpus/run/version-3")).unwrap();
     let scenario = scenarios().into_iter().find(|it| it.name == "reliable-link").unwrap();
     let first_timeout = |run: &Run| {
-        let mut records = run.report(&scenario).unwrap().trace.records.into_iter();
+        let mut records = run.played_trace(&scenario).unwrap().records.into_iter();
         records.find(|it| matches!(it.what, What::Timeout { .. })).map(|it| it.at)
     };
     let on_time = Run { version: 2, ..run.clone() };
@@ -25,7 +25,7 @@ fn runs_of_version_4_keep_their_workloads_and_their_events() {
     for line in include_str!("released-runs.jsonl").lines() {
         let (length, end, run): (usize, u64, Run) = serde_json::from_str(line).unwrap();
         let scenario = scenarios().into_iter().find(|it| it.name == run.subject).unwrap();
-        let records = run.report(&scenario).unwrap().trace.records;
+        let records = run.played_trace(&scenario).unwrap().records;
         // An owner's edit of an algorithm changes its events.
         if std::env::var_os("DISTSYS_EDITED").is_none() {
             assert_eq!(

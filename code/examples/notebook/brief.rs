@@ -166,6 +166,7 @@ fn verdicts(report: &Report) -> String {
             None => text += &format!("holds   {}\n", guarantee.says),
         }
     }
+    text.extend(report.undecided.iter().map(|(it, _)| format!("unknown {}\n", it.says)));
     text.extend(report.error.iter().map(|error| format!("ERROR   {error}\n")));
     text
 }

@@ -28,6 +28,6 @@ pub(crate) fn caught(mutant: &'static Mutant) -> Result<Scene, String> {
     let Some((run, _)) = mutant.hunt(seeds)? else {
         return Err(format!("{} broke no guarantee with {seeds} seeds", mutant.name));
     };
-    let (run, _) = mutant.smallest(&run)?;
+    let run = mutant.smallest(&run)?;
     Ok(Scene { title: mutant.bug, run })
 }

@@ -158,6 +158,7 @@ pub(crate) fn print_json(shown: &[(Scene, Report)]) -> Result<(), String> {
                 "verdicts": report.verdicts.iter().map(|(guarantee, violation)| {
                     serde_json::json!({ "promise": guarantee, "violation": violation })
                 }).collect::<Vec<_>>(),
+                "undecided": report.undecided,
             })
         })
         .collect();

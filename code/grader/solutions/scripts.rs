@@ -78,14 +78,18 @@ fn count(
     let (mut player, mut finders) = (InProcess { scenario, threads: 1 }, Vec::new());
     for (index, (situation, runs)) in plan.situations.iter().enumerate() {
         let failed_step = |answer: &Answer| {
-            let Answer::Steered { broken, .. } = answer else { return None };
+            let broken = &answer.judgement()?.broken;
             template.steps.iter().position(|step| {
                 step.runs == situation.class
                     && judged(step, scenario).iter().any(|it| broken.contains(it))
             })
         };
-        let task =
-            |number| Task::Steer { template: template.name.into(), situation: index, number };
+        let task = |number| Task::Steer {
+            template: template.name.into(),
+            situation: index,
+            number,
+            is_aloud: false,
+        };
         let answers = player.play((0..*runs).map(task).collect(), &|it| failed_step(it).is_some());
         finders.extend(answers.last().and_then(failed_step).map(|step| (index, step)));
     }

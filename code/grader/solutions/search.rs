@@ -9,6 +9,7 @@ use distsys::sim::Script;
 use grader::{ANSWERS, Effort, LEADS, Plan, watched};
 use std::sync::LazyLock;
 use templates::Template;
+use tests::strict::Strict;
 
 /// The seconds of processor time after which a search stops.
 static LIMIT: LazyLock<f64> = LazyLock::new(|| {

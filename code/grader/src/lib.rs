@@ -40,7 +40,7 @@ pub use trials::plan::{Effort, Plan};
 pub use trials::watched::watched;
 pub use verdict::charges::{Why, judged};
 pub use verdict::judge::{Failure, Grade, OnStep, grade, judge};
-pub use verdict::task::{Answer, Cause, Cost, Player, Shown, Task};
+pub use verdict::task::{Answer, Cause, Cost, Judgement, Player, Shown, Task};
 pub use workers::player::{InProcess, Limited};
 
 use cli::own_build::{self, Caller};

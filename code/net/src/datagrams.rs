@@ -79,6 +79,6 @@ fn read(mut bytes: &[u8], ours: &str) -> Result<Option<In>, String> {
             Ok(Some(In::Frame(node, bytes.to_vec())))
         }
         Caller::Known(_) => Err("is of no node of this cluster".to_string()),
-        Caller::EarlierNode | Caller::Later(_) => Ok(None),
+        Caller::EarlierNode | Caller::OtherVersion(_) => Ok(None),
     }
 }

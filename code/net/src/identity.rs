@@ -1,7 +1,7 @@
 //! Whose a store is, and how far it has come.
 //!
-//! Each start of a node is an entry in its store, which names the node and its cluster. Stores of the first releases have
-//! empty entries instead, and get their names at the next start.
+//! Each start of a node is an entry in its store, which names the node and its cluster. A store may also have empty
+//! entries for starts, and then gets its name at the next one.
 
 use crate::disk::Found;
 use crate::wire::encode;
@@ -14,7 +14,7 @@ const START: u8 = 0;
 
 /// The version of the store's entries, which follows each start. It must rise whenever an entry changes its form or its
 /// meaning. The starts of version 1 have no such byte.
-const FORMAT: u8 = 2;
+const FORMAT: u8 = 3;
 
 /// One start of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +36,7 @@ impl Start {
     /// Reads an entry, without its first byte.
     fn read(bytes: &[u8]) -> Result<Self, String> {
         match postcard::take_from_bytes(bytes) {
-            Ok((start, [] | [FORMAT])) => Ok(start),
+            Ok((start, [] | [2..=FORMAT])) => Ok(start),
             _ => Err("a newer version of this program has written to it. There is no way back, so start the node with that version".into()),
         }
     }

@@ -150,7 +150,7 @@ impl Listener {
         match caller {
             // If it were sent away, it would come back and log each attempt. Our own connection to it gives the warning.
             Caller::EarlierNode => io::copy(&mut reader, &mut io::sink()).map(drop),
-            Caller::Later(version) => Err(other_version(version)),
+            Caller::OtherVersion(version) => Err(other_version(version)),
             Caller::Known(Hello::Client) => self.serve(reader, stream),
             Caller::Known(Hello::Node { node, incarnation, cluster }) => {
                 self.check(node, incarnation, &cluster, stream)?;

@@ -1,7 +1,7 @@
 //! The packets between nodes keep their form until their version rises.
 //!
-//! `tests/packets/version-N.txt` has frames that real nodes have sent, each with its algorithm and with what it says. Those
-//! of version 2 were sent by release `467dd27a`, whose greeting alone was different.
+//! `tests/packets/version-N.txt` has frames that real nodes have sent, each with its algorithm and with what it says. Versions 2
+//! and 3 have the same frames, because they differ only in Raft's requests to change the members, which these nodes never send.
 
 use crate::cluster::algorithms::algorithms;
 use crate::roll_call::Heading;

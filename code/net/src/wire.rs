@@ -42,7 +42,7 @@ pub const NODE_GREETING: [u8; 6] = greeting(NODE_VERSION);
 /// Version of the protocol between nodes, which must rise whenever a packet changes its form or its meaning. Nodes of
 /// version 1 do not answer a greeting.
 #[doc(hidden)]
-pub const NODE_VERSION: u8 = 2;
+pub const NODE_VERSION: u8 = 3;
 
 const fn greeting(version: u8) -> [u8; 6] {
     [b'D', b'S', b'Y', b'S', b'\n', version]
@@ -77,7 +77,7 @@ pub(crate) enum Caller {
     /// A node of version 1.
     EarlierNode,
     /// A program of this later version, whose first frame may have any form.
-    Later(u8),
+    OtherVersion(u8),
 }
 
 /// Encodes a value.
@@ -112,7 +112,7 @@ pub fn read_greeting(from: &mut impl Read) -> io::Result<Hello> {
     match read_caller(from)? {
         Caller::Known(hello) => Ok(hello),
         Caller::EarlierNode => Err(other_version(VERSION)),
-        Caller::Later(version) => Err(other_version(version)),
+        Caller::OtherVersion(version) => Err(other_version(version)),
     }
 }
 
@@ -120,7 +120,7 @@ pub fn read_greeting(from: &mut impl Read) -> io::Result<Hello> {
 pub(crate) fn read_caller(from: &mut impl Read) -> io::Result<Caller> {
     let version = read_version(from)?;
     if ![VERSION, NODE_VERSION].contains(&version) {
-        return Ok(Caller::Later(version));
+        return Ok(Caller::OtherVersion(version));
     }
     Ok(match decode(&read_frame(from, MOST_OF_CLIENT)?).map_err(invalid)? {
         Hello::Node { .. } if version != NODE_VERSION => Caller::EarlierNode,

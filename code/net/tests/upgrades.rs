@@ -3,13 +3,19 @@
 use super::machines::{Machines, until};
 use super::{Folder, copy, pair};
 use distsys::layer::NodeId;
+use distsys::layer::Time;
 use distsys::layer::names::{A, B, C};
+use distsys::raft::Extended;
+use distsys::service::{LogCall, LogEvent};
 use net::disk::{Disk, DiskOptions};
+use net::recorded::Recorded;
+use net::server::{ClientProtocol, start};
 use net::wire::{GREETING, Hello, encode, put_frame};
 use std::io::{Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::Command;
+use std::sync::mpsc::{Sender, channel};
 
 /// Takes a connection as a node of version 1 does, and returns whether it would log a refusal.
 fn refuses_as_version_1(listener: &TcpListener) -> bool {
@@ -97,10 +103,67 @@ fn a_store_of_a_newer_version_is_refused_in_a_sentence_and_left_as_it_is() {
     let mut machines = with_named_stores();
     let path = machines.data(A).join("stable");
     let (mut disk, found) = Disk::open(&path, DiskOptions { sync: false, room: None }).unwrap();
-    disk.append(&[&found.entries[0][..], &[3]].concat()).unwrap();
+    disk.append(&[&found.entries[0][..], &[u8::MAX]].concat()).unwrap();
     drop(disk);
     let before = std::fs::read(&path).unwrap();
     let refusal = machines.refusal(A);
     assert!(refusal.contains("a newer version of this program has written to it"), "{refusal}");
     assert_eq!(std::fs::read(&path).unwrap(), before);
+}
+
+type Log = Extended<String, u64>;
+
+/// Passes on a node's indications, and takes no questions.
+struct Observer(Sender<LogEvent<String, u64>>);
+
+impl ClientProtocol<Log> for Observer {
+    fn ask(
+        &mut self,
+        _: &Log,
+        _: u64,
+        _: Time,
+        _: &str,
+    ) -> Result<Vec<LogCall<String, u64>>, String> {
+        Ok(Vec::new())
+    }
+
+    fn tell(&mut self, event: LogEvent<String, u64>) -> Option<(u64, String)> {
+        self.0.send(event).unwrap();
+        None
+    }
+}
+
+/// Release `17eadeb2` wrote this folder. Before its only node was elected, it was asked to append "one", to remove C, to add
+/// C, and to append "two".
+fn with_pending_changes(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    copy(&shell::package_folder().join("tests/format-1/member-change"), &folder);
+    folder
+}
+
+#[test]
+fn the_pending_changes_in_a_store_of_version_2_are_not_taken_for_members() {
+    let folder = with_pending_changes("pending-changes");
+    let options = super::alone(&folder.join("A"));
+    let (events, indicated) = channel();
+    let (_inside, mut turn) = start("members", Log::new(1), Observer(events), &options).unwrap();
+    let mut delivered = Vec::new();
+    while delivered.len() < 2 {
+        turn().unwrap();
+        for event in indicated.try_iter() {
+            let LogEvent::Deliver { msg, .. } = event else { panic!("{event:?}") };
+            delivered.push(msg);
+        }
+    }
+    assert_eq!(delivered, ["one", "two"]);
+}
+
+#[test]
+fn a_recording_of_version_2_names_its_pending_changes() {
+    let run = Recorded::<Log>::read(&with_pending_changes("recorded-changes")).unwrap();
+    let trace = run.trace.text().to_string();
+    for stored in ["msg: App(\"one\")", "msg: Remove(C)", "msg: Members({C})", "msg: App(\"two\")"]
+    {
+        assert!(trace.contains(stored), "{stored} is not in {trace}");
+    }
 }

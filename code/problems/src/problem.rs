@@ -4,7 +4,7 @@ use crate::Given;
 use crate::trouble::Trouble;
 use distsys::harness::{Events, Interface, Workload};
 use distsys::layer::{Model, NodeId, Time, Value};
-use distsys::scenarios::{Definition, Guarantee, Parameter, Parameters, Run, Scenario};
+use distsys::scenarios::{Definition, Guarantee, Outcome, Parameter, Parameters, Run, Scenario};
 use distsys::sim::erased::Erased;
 use distsys::sim::{TraceOf, What};
 use distsys::spec::{Kind, Verdict, Violation};
@@ -65,21 +65,20 @@ impl<R: Value, I: Value> Problem<R, I> {
     }
 
     /// Adds a guarantee that is checked on the whole trace.
-    pub(crate) fn guarantee(
+    pub(crate) fn guarantee<T: Into<Outcome>>(
         mut self,
         kind: Kind,
         name: &'static str,
         says: &'static str,
-        check: impl Fn(&Traced<R, I>) -> Verdict + Send + Sync + 'static,
+        check: impl Fn(&Traced<R, I>) -> T + Send + Sync + 'static,
     ) -> Self {
         // Nothing marks the point at which something fails to happen. A report then shows what the nodes were asked.
         let check = move |trace: &Traced<R, I>| {
-            check(trace).map_err(|mut violation| {
-                if kind == Kind::Liveness {
-                    violation.records = requests_and(trace, &violation.records);
-                }
-                violation
-            })
+            let mut outcome = check(trace).into();
+            if let (Kind::Liveness, Outcome::Broken(violation)) = (kind, &mut outcome) {
+                violation.records = requests_and(trace, &violation.records);
+            }
+            outcome
         };
         self.definition.oblige(Guarantee { name, says, kind }, Arc::new(check));
         self
@@ -90,11 +89,12 @@ impl<R: Value, I: Value> Problem<R, I> {
         for obligation in &mut self.definition.obligations {
             let check = Arc::clone(&obligation.check);
             obligation.check = Arc::new(move |trace| {
-                check(trace).map_err(|mut violation| {
+                let mut outcome = check(trace);
+                if let Outcome::Broken(violation) = &mut outcome {
                     let remark = constants(trace).map(|it| format!(" (with {it})"));
                     violation.explanation.extend(remark);
-                    violation
-                })
+                }
+                outcome
             });
         }
         self

@@ -3,7 +3,8 @@
 use contract::layer::{Links, MILLIS, Model, NodeId, Service, Timing, Value};
 use contract::service::{Invoke, Object, Return};
 use harness::{Events, Interface, Workload};
-use properties::{Kind, Verdict};
+use properties::Kind;
+use properties::outcome::Outcome;
 use scenarios::drawn::adversarial;
 use scenarios::{Check, Definition, Guarantee, NamedFaults, Premise};
 use simulator::erased::Erased;
@@ -152,7 +153,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
         [says, function]: [&'static str; 2],
         holds: impl Fn(&Events<R, I>) -> Result<(), String> + Send + Sync + 'static,
     ) -> Self {
-        let check = Arc::new(move |trace: &TraceOf<_>| Events::of(trace).verdict(kind, &holds));
+        let check =
+            Arc::new(move |trace: &TraceOf<_>| Events::of(trace).verdict(kind, &holds).into());
         let mut algorithm = self.with_check(kind, says, function, check);
         if let (Kind::Liveness, Some(last)) = (kind, algorithm.definition.obligations.last_mut()) {
             last.premise = Some(Premise::NoDrawnCrash);
@@ -170,14 +172,14 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Adds a guarantee that is checked on the whole trace, such as `distsys::spec::registers::linearizable`. It has to
     /// hold in every run, so a property of liveness must itself excuse the crashes that it cannot survive.
     #[must_use]
-    pub fn guarantee(
+    pub fn guarantee<T: Into<Outcome>>(
         self,
         kind: Kind,
         says: &'static str,
-        check: impl Fn(&TraceOf<Interface<R, I>>) -> Verdict + Send + Sync + 'static,
+        check: impl Fn(&TraceOf<Interface<R, I>>) -> T + Send + Sync + 'static,
     ) -> Self {
         let function = type_name_of_val(&check).split('<').next().unwrap_or_default();
-        self.with_check(kind, says, function, Arc::new(check))
+        self.with_check(kind, says, function, Arc::new(move |trace| check(trace).into()))
     }
 
     /// Adds a guarantee under the name of its function, or under a number if that is no name of its own.

@@ -221,8 +221,15 @@ fn until_the_panic(scenario: &Scenario, run: &Run) -> Option<String> {
     let play = || run.finish(&mut *world).and_then(|()| run.wait_in_vain(&mut *world));
     catch_unwind(AssertUnwindSafe(play)).err()?;
     let (trace, error) = (world.trace(), Some(String::new()));
-    let report =
-        Report { trace, verdicts: Vec::new(), promised: true, went_on: 0, bound: 0, error };
+    let report = Report {
+        trace,
+        verdicts: Vec::new(),
+        undecided: Vec::new(),
+        promised: true,
+        went_on: 0,
+        bound: 0,
+        error,
+    };
     Some(format!("\n\nThe events up to the panic:\n\n{}", picture(&report, &scenario.style)))
 }
 

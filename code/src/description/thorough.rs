@@ -4,7 +4,7 @@ use crate::subject::{self, Searched, Subject};
 use crate::{Algorithm, labels, names};
 use contract::layer::Value;
 use harness::{Events, Interface, Workload};
-use scenarios::{Check, Definition, Parameter, Parameters, Run, Scenario};
+use scenarios::{Check, Definition, Outcome, Parameter, Parameters, Run, Scenario};
 use std::cell::Cell;
 use std::sync::Arc;
 
@@ -157,7 +157,8 @@ fn with_names<R: Value, I: Value>(
     names: &'static [&'static str],
 ) -> Check<Interface<R, I>> {
     Arc::new(move |trace| {
-        check(trace).map_err(|mut violation| {
+        let mut outcome = check(trace);
+        if let Outcome::Broken(violation) = &mut outcome {
             let events = Events::of(trace);
             let values =
                 (events.requests().collect::<Vec<_>>(), events.indications().collect::<Vec<_>>());
@@ -165,8 +166,8 @@ fn with_names<R: Value, I: Value>(
             if !names::has_other_letters(&values, names) {
                 violation.explanation = names::named(&violation.explanation, names);
             }
-            violation
-        })
+        }
+        outcome
     })
 }
 

@@ -140,11 +140,11 @@ impl<'a, N: Node> Trial<'a, N> {
 
     fn violation(&mut self, index: usize, kind: Kind) -> Option<Violation> {
         while kind == Kind::Safety || self.accident.is_none() {
-            let Err(violation) = self.checks[index](&self.trace) else { break };
-            if violation.is_undecided() {
+            let outcome = self.checks[index](&self.trace);
+            if outcome.is_undecided() {
                 progress().report.findings[index].undecided += 1;
-                break;
             }
+            let violation = outcome.violation()?;
             if self.player.is_given_up() {
                 return Some(self.first_violation(index, violation));
             }
@@ -162,9 +162,9 @@ impl<'a, N: Node> Trial<'a, N> {
             let (middle, mut trace) =
                 (kept.midpoint(broken), self.player.setup.trace().erased_below());
             trace.records.truncate(progress().journal.whole_events(middle));
-            match self.checks[index](&trace) {
-                Err(earlier) if !earlier.is_undecided() => (broken, violation) = (middle, earlier),
-                _ => kept = middle,
+            match self.checks[index](&trace).violation() {
+                Some(earlier) => (broken, violation) = (middle, earlier),
+                None => kept = middle,
             }
         }
         violation

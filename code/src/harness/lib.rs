@@ -41,7 +41,8 @@ mod watchdog;
 mod words;
 
 use contract::layer::{IndicationOf, RequestOf};
-use properties::{Kind, Verdict};
+use properties::Kind;
+use properties::outcome::Outcome;
 use scenarios::{Definition, Guarantee, Property};
 use simulator::erased::ServiceTerms;
 use simulator::{Node, Text, Trace};
@@ -58,7 +59,7 @@ pub use setup::{Setup, Workload};
 const CHECK_PRINTS_TEXT: bool = true;
 
 /// A function that checks one guarantee of the service `S`.
-type Check<S> = Box<dyn Fn(&Trace<ServiceTerms<S>>) -> Verdict>;
+type Check<S, T = Outcome> = Box<dyn Fn(&Trace<ServiceTerms<S>>) -> T>;
 
 /// A kind of run.
 struct Runs<N: Node> {
@@ -134,13 +135,13 @@ impl<N: Node> Harness<N> {
     }
 
     /// Adds a guarantee that is checked on the whole trace, with its packets, timers and facts.
-    pub fn guarantee(
+    pub fn guarantee<T: Into<Outcome> + 'static>(
         mut self,
         kind: Kind,
         says: &'static str,
-        check: Check<N::Implements>,
+        check: Check<N::Implements, T>,
     ) -> Self {
-        self.checks.push(check);
+        self.checks.push(Box::new(move |trace| check(trace).into()));
         self.report.findings.push(Finding {
             kind,
             says,

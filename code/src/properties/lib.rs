@@ -49,6 +49,7 @@ pub(crate) mod logs;
 #[cfg(feature = "histories")]
 pub mod objects;
 mod outages;
+pub mod outcome;
 #[cfg(feature = "histories")]
 pub mod quorums;
 pub mod raft;
@@ -99,22 +100,6 @@ pub struct Violation {
     pub explanation: String,
     /// Indices of the records of the trace that show the violation.
     pub records: Vec<u64>,
-}
-
-/// The beginning of the explanation of an undecided check. [`Verdict`] and the fields of [`Violation`] are released, so
-/// there is no other place for this fact.
-const UNDECIDED: &str = "the check has used up its budget: ";
-
-impl Violation {
-    /// Returns the error of a check that has given up. Judges count it neither as a violation nor as a pass.
-    pub fn undecided(details: &str) -> Self {
-        Violation { explanation: format!("{UNDECIDED}{details}"), records: Vec::new() }
-    }
-
-    /// Returns whether [`Violation::undecided`] has made it.
-    pub fn is_undecided(&self) -> bool {
-        self.explanation.starts_with(UNDECIDED)
-    }
 }
 
 impl fmt::Display for Violation {

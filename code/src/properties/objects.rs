@@ -1,6 +1,6 @@
 //! Guarantees of any replicated [`Object`], checked on the operations of clients.
 
-use crate::Verdict;
+use crate::outcome::Outcome;
 use crate::registers::like_one_copy;
 use contract::service::{Invoke, Object, Return};
 use histories::history::Sequential;
@@ -9,8 +9,8 @@ use std::marker::PhantomData;
 
 /// Linearizability: each operation takes effect at one moment between its start and its end, as if there were one copy of
 /// `O`, which begins as `O::default()`. All attempts with one `OpId` are one operation. With dozens of concurrent
-/// operations, the result may be [undecided](crate::Violation::undecided).
-pub fn linearizable<O: Object, V>(trace: &Trace<V>) -> Verdict
+/// operations, the result may be [undecided](Outcome::Undecided).
+pub fn linearizable<O: Object, V>(trace: &Trace<V>) -> Outcome
 where
     V: Terms<Request = Invoke<O::Change>, Indication = Return<O::Return>>,
 {

@@ -1,5 +1,6 @@
 //! Guarantees of registers (notes, section 7.2), checked on the operations of clients.
 
+use crate::outcome::Outcome;
 use crate::requests::call;
 use crate::shared_data::{correct, has_crash, listed_as_up};
 use crate::{Verdict, Violation, ms};
@@ -16,8 +17,8 @@ use simulator::trace::{Terms, Trace, What};
 
 /// Linearizability: each operation takes effect at one moment between its start and its end, as if
 /// there were one copy of each register. No operation returns twice, or without having been
-/// called. With dozens of concurrent writes, the result may be [undecided](Violation::undecided).
-pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Verdict
+/// called. With dozens of concurrent writes, the result may be [undecided](Outcome::Undecided).
+pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Outcome
 where
     V: Terms<Request = Invoke<C>, Indication = Return<C::Result>>,
 {
@@ -25,14 +26,21 @@ where
 }
 
 /// Linearizability with respect to this object.
-pub(crate) fn like_one_copy<V, S: Sequential>(object: &S, trace: &Trace<V>) -> Verdict
+pub(crate) fn like_one_copy<V, S: Sequential>(object: &S, trace: &Trace<V>) -> Outcome
 where
     V: Terms<Request = Invoke<S::Call>, Indication = Return<S::Return>>,
 {
-    let broken = |explanation: String| Violation { explanation, records: Vec::new() };
-    let operations = History::of(trace).map_err(|error| broken(error.to_string()))?.operations;
+    let operations = match History::of(trace) {
+        Ok(history) => history.operations,
+        Err(error) => {
+            return Outcome::Broken(Violation {
+                explanation: error.to_string(),
+                records: Vec::new(),
+            });
+        }
+    };
     match judge(object, &operations, Budget::default()) {
-        Linearizability::Linearizable(_) => Ok(()),
+        Linearizability::Linearizable(_) => Outcome::Holds,
         Linearizability::NotLinearizable(rejection) => {
             let operation = &operations[rejection.operation];
             let ends = operation.returned.map(|returned| returned.position);
@@ -40,10 +48,10 @@ where
                 summarise(object, &operations, &Linearizability::NotLinearizable(rejection));
             let explanation = words.trim_end().trim_end_matches('.').replace('\n', ". ");
             let records = std::iter::once(operation.invoked.position).chain(ends).collect();
-            Err(Violation { explanation, records })
+            Outcome::Broken(Violation { explanation, records })
         }
         undecided @ Linearizability::NotDecided(_) => {
-            Err(Violation::undecided(summarise(object, &operations, &undecided).trim_end()))
+            Outcome::Undecided(summarise(object, &operations, &undecided).trim_end().to_owned())
         }
     }
 }

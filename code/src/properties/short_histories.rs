@@ -3,7 +3,8 @@
 //! The verdicts are those of [`registers::linearizable`](crate::registers::linearizable), whose checker copes with long
 //! histories but is too much code for the Rust Playground.
 
-use crate::{Verdict, Violation, ms};
+use crate::outcome::Outcome;
+use crate::{Violation, ms};
 use contract::service::{Invoke, Key, Return};
 use histories::history::objects::OnRegister;
 use histories::history::sequential::Effect;
@@ -18,36 +19,46 @@ const MOST_DEAD_ENDS: usize = 2_000;
 /// Checks that every operation takes effect at a single instant between its call and its return.
 ///
 /// The time that this takes is exponential in the number of concurrent writes to a key. With too many, the verdict is
-/// [undecided](Violation::undecided).
-pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Verdict
+/// [undecided](Outcome::Undecided).
+pub fn linearizable<V, C: OnRegister>(trace: &Trace<V>) -> Outcome
 where
     V: Terms<Request = Invoke<C>, Indication = Return<C::Result>>,
 {
-    let history = History::of(trace)
-        .map_err(|error| Violation { explanation: error.to_string(), records: Vec::new() })?;
+    let history = match History::of(trace) {
+        Ok(history) => history,
+        Err(error) => {
+            return Outcome::Broken(Violation {
+                explanation: error.to_string(),
+                records: Vec::new(),
+            });
+        }
+    };
     let mut checked = String::new();
     for operation in &history.operations {
         let key = operation.call.key();
         if !checked.contains(key) {
             checked.push(key);
-            check_key(&history.operations, key)?;
+            let outcome = check_key(&history.operations, key);
+            if !outcome.is_ok() {
+                return outcome;
+            }
         }
     }
-    Ok(())
+    Outcome::Holds
 }
 
-fn check_key<C: OnRegister>(operations: &[Op<C>], key: Key) -> Verdict {
+fn check_key<C: OnRegister>(operations: &[Op<C>], key: Key) -> Outcome {
     let mut left = Vec::new();
     for operation in operations {
         left.push(operation.call.key() == key);
     }
     let mut search = Search { operations, left, dead_ends: Vec::new(), furthest: 0 };
     if search.succeeds(None) {
-        Ok(())
+        Outcome::Holds
     } else if search.dead_ends.len() >= MOST_DEAD_ENDS {
-        Err(Violation::undecided("too many writes are concurrent"))
+        Outcome::Undecided("too many writes are concurrent".to_owned())
     } else {
-        Err(search.violation(key))
+        Outcome::Broken(search.violation(key))
     }
 }
 

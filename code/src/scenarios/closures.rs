@@ -8,7 +8,7 @@ use crate::{
 };
 use contract::layer::{Layer, NodeId, Service, Time, Value};
 use figures::Style;
-use properties::Verdict;
+use properties::outcome::Outcome;
 use simulator::erased::{Erased, ServiceTerms};
 use simulator::trace::Trace;
 use simulator::{Node, Script};
@@ -16,7 +16,7 @@ use std::any::TypeId;
 use std::sync::Arc;
 
 /// Closure that checks a guarantee of the service `S` in a trace.
-pub type Check<S> = Arc<dyn Fn(&Trace<ServiceTerms<S>>) -> Verdict + Send + Sync>;
+pub type Check<S> = Arc<dyn Fn(&Trace<ServiceTerms<S>>) -> Outcome + Send + Sync>;
 
 /// Function that builds the nodes of a run.
 type Build = dyn Fn(&Parameters) -> Vec<Erased> + Send + Sync;

@@ -23,7 +23,6 @@ use properties::{atomic_commit, committed_data};
 use simulator::Node;
 use simulator::printed::{Printed, mentions};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use workload::workload;
 
 /// The algorithms as the notebook explains them.
@@ -40,25 +39,8 @@ pub fn scenarios() -> Vec<Scenario> {
 /// Time that a coordinator waits for answers.
 pub const PATIENCE: Time = 200 * MILLIS;
 
-/// Two-phase commit: A is the client, B the coordinator, all others are participants.
-pub fn two_phase<N>(name: &'static str, node: fn(NodeId, Time) -> N) -> Scenario
-where
-    N: Node + Layer<Implements = AtomicCommit>,
-{
-    let definition = definitions::two_phase_commit().owing_only(two_phase_guarantees());
-    coordinated(definition.called(name), move |_| node(B, PATIENCE))
-}
-
-/// Like [`two_phase`], and also checks that participants depend on no other node than the coordinator.
-pub fn strict_two_phase<N>(name: &'static str, node: fn(NodeId, Time) -> N) -> Scenario
-where
-    N: Node + Layer<Implements = AtomicCommit>,
-{
-    let definition = definitions::two_phase_commit().owing_only(strict_guarantees());
-    coordinated(definition.called(name), move |_| node(B, PATIENCE))
-}
-
-/// Like [`two_phase`], and also checks the committed data, which `data` reads from a node.
+/// Two-phase commit: A is the client, B the coordinator, all others are participants. `data` reads the committed data from
+/// a node.
 pub fn two_phase_with_data<N>(
     name: &'static str,
     node: fn(NodeId, Time) -> N,
@@ -71,9 +53,8 @@ where
     coordinated(definitions::two_phase_commit().called(name), readable).for_any_design()
 }
 
-/// The course's scenario, with all guarantees. Its nodes report their data only in adversarial runs, because the traces
-/// of all other runs are released without these facts.
-#[doc(hidden)]
+/// The course's scenario, with all guarantees. Its nodes report their data only in adversarial runs, because these
+/// facts would change the records of all other stored runs.
 pub fn of_the_course<N>(
     name: &'static str,
     node: fn(NodeId, Time) -> N,
@@ -86,7 +67,7 @@ where
         Readable::new(node(B, PATIENCE), data).reporting(p.get(drawn::ADVERSARIAL) == 1)
     };
     let definition = definitions::two_phase_commit().called(name);
-    let check = Arc::new(committed_data::readable_if_reported);
+    let check = committed_data::readable_if_reported;
     coordinated(definition.checking("committed_data::readable", check), readable)
 }
 

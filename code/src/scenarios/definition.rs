@@ -3,8 +3,9 @@
 //! The Rust Playground compiles it for every quick run, so it names no figure, no serde and no [`Scenario`](crate::Scenario).
 
 use crate::drawn::{Requests, SHORTEST_GAP};
-use crate::{Check, Guarantee, Premise, Property};
+use crate::{Check, Guarantee, Outcome, Premise, Property};
 use contract::layer::Service;
+use simulator::TraceOf;
 use simulator::{Allowed, FaultMenu};
 use std::sync::Arc;
 
@@ -167,8 +168,12 @@ impl<S: Service> Definition<S> {
     ///
     /// If the definition lacks it.
     #[must_use]
-    pub fn checking(mut self, name: &str, check: Check<S>) -> Self {
-        self.obligation(name).check = check;
+    pub fn checking<T: Into<Outcome>>(
+        mut self,
+        name: &str,
+        check: impl Fn(&TraceOf<S>) -> T + Send + Sync + 'static,
+    ) -> Self {
+        self.obligation(name).check = Arc::new(move |trace| check(trace).into());
         self
     }
 
@@ -209,17 +214,6 @@ impl<S: Service> Definition<S> {
     /// of the sources finds a scenario's algorithm from where its name stands as a string.
     pub(crate) fn called(self, name: &'static str) -> Self {
         Definition { name, ..self }
-    }
-
-    /// Replaces the guarantees by those of a released constructor, which must not ask for more than it did.
-    pub(crate) fn owing_only(mut self, properties: Vec<Property<S>>) -> Self {
-        let known = std::mem::take(&mut self.obligations);
-        self = self.owing(properties);
-        for it in &mut self.obligations {
-            let same = known.iter().find(|known| known.guarantee == it.guarantee);
-            it.premise = same.and_then(|known| known.premise);
-        }
-        self
     }
 }
 

@@ -116,8 +116,8 @@ macro_rules! among_few {
     ($kind:ident, $module:ident::$name:ident, $says:expr) => {
         Property {
             check: |trace| match generals::too_many_are_faulty(trace) {
-                true => Ok(()),
-                false => $module::$name(trace),
+                true => crate::Outcome::Holds,
+                false => $module::$name(trace).into(),
             },
             ..property!($kind, $module::$name, $says)
         }

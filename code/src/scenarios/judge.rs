@@ -1,81 +1,19 @@
-//! The outcome of a guarantee in a run, and the reasons that excuse a run.
+//! The reasons that excuse a run.
 
 use crate::{Circumstances, GENERATED, Guarantee, Premise, Run, Scenario};
 use contract::layer::{NodeId, Time};
 use contract::model::{Links, Timing};
-use properties::{Kind, Verdict, Violation};
+use properties::Kind;
+use properties::outcome::Outcome;
 use simulator::EventId;
 use simulator::clock::{EPOCH, LocalClock};
 use simulator::fault::{in_order, keeps_clocks};
 use simulator::{Fault, FaultMenu, Script};
 
-/// The verdict on one guarantee in one run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Outcome {
-    /// The run keeps it.
-    Holds,
-    /// The run breaks it.
-    Broken(Violation),
-    /// The check has used up its budget, as [`Violation::undecided`] explains. This is neither a failure nor a pass.
-    Undecided(Violation),
-    /// The guarantee does not apply to the run, for this reason.
-    Excused(&'static str),
-}
-
 /// Guarantees, each with its outcome.
 pub type Outcomes = Vec<(Guarantee, Outcome)>;
 
-impl Outcome {
-    /// Converts the result of a check.
-    pub fn of(verdict: Verdict) -> Self {
-        match verdict {
-            Ok(()) => Outcome::Holds,
-            Err(it) if it.is_undecided() => Outcome::Undecided(it),
-            Err(it) => Outcome::Broken(it),
-        }
-    }
-
-    /// Returns whether the guarantee is broken.
-    pub fn is_broken(&self) -> bool {
-        matches!(self, Outcome::Broken(_))
-    }
-
-    /// Returns whether the check has given up.
-    pub fn is_undecided(&self) -> bool {
-        matches!(self, Outcome::Undecided(_))
-    }
-
-    /// Returns the guarantees that hold or are broken, in the form of [`AnyWorld::verdicts`](crate::AnyWorld::verdicts).
-    #[doc(hidden)]
-    pub fn decided(outcomes: Outcomes) -> Vec<(Guarantee, Option<Violation>)> {
-        let decided = outcomes.into_iter().filter_map(|(guarantee, outcome)| match outcome {
-            Outcome::Holds => Some((guarantee, None)),
-            Outcome::Broken(violation) => Some((guarantee, Some(violation))),
-            Outcome::Undecided(_) | Outcome::Excused(_) => None,
-        });
-        decided.collect()
-    }
-}
-
 impl Run {
-    /// Plays the run, and judges each guarantee under its own assumptions. Liveness is left out if the run cannot be
-    /// finished, and counts as broken only if [more time](Run::prolong) does not help.
-    ///
-    /// ```
-    /// use distsys::scenarios::{Outcome, Run, links};
-    ///
-    /// let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
-    /// let run = Run::new(&fifo, 1);
-    /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| *it == Outcome::Holds));
-    /// // This link is not made for nodes that recover.
-    /// let run = run.with_faults("crashes=2 recovery".parse().unwrap());
-    /// assert!(run.judge(&fifo).unwrap().iter().all(|(_, it)| matches!(it, Outcome::Excused(_))));
-    /// ```
-    pub fn judge(&self, scenario: &Scenario) -> Result<Outcomes, String> {
-        Ok(self.verdict_under(scenario, self.circumstances_in_model(scenario)?)?.outcomes())
-    }
-
     /// Returns the assumption of the model that guarantees of this kind need and the run violates.
     pub fn excuse(&self, scenario: &Scenario, kind: Kind) -> Result<Option<&'static str>, String> {
         let nodes = scenario.parameters(&self.parameters)?.nodes();

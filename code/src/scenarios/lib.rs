@@ -3,14 +3,14 @@
 //!
 //! Exercises, commands, graders and labs use algorithms only through this module.
 //!
-//! A [`Run`] of a [`Scenario`] is plain data, and its [`Report`] has a verdict on each guarantee:
+//! A [`Run`] of a [`Scenario`] is plain data, and its [verdict](Run::verdict) has the outcome of each guarantee:
 //!
 //! ```
 //! use distsys::scenarios::{Run, links};
 //!
 //! let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
-//! let report = Run::new(&fifo, 7).with("messages", 3).report(&fifo).unwrap();
-//! assert!(!report.verdicts.is_empty() && report.broken().is_none());
+//! let verdict = Run::new(&fifo, 7).with("messages", 3).verdict(&fifo).unwrap();
+//! assert!(!verdict.outcomes().is_empty() && verdict.blamed().is_none());
 //! ```
 
 #![cfg_attr(no_sources, doc(html_no_source))]
@@ -28,7 +28,7 @@ macro_rules! property {
                 says: $says,
                 kind: properties::Kind::$kind,
             },
-            check: $module::$name,
+            check: |trace| $crate::Outcome::from($module::$name(trace)),
         }
     };
 }
@@ -122,7 +122,7 @@ use contract::layer::{RequestOf, Service, Value};
 use contract::model::Model;
 use contract::node::{NodeId, Time};
 use figures::Style;
-use properties::{Kind, Verdict};
+use properties::Kind;
 use serde::Serialize;
 use simulator::erased::{AnyValue, Erased, ServiceTerms};
 use simulator::random::Draws;
@@ -135,11 +135,11 @@ pub use active_mutant::ActiveMutant;
 pub use catalogue::scenarios;
 pub use closures::Check;
 pub use definition::{Definition, Draw, NamedFaults, Obligation, Setting};
-pub use judge::{Outcome, Outcomes};
+pub use judge::Outcomes;
 pub use parameters::{Parameter, Parameters};
 pub use premise::{Circumstances, Premise};
+pub use properties::outcome::Outcome;
 pub use run::{GENERATED, Heal, Report, Run, VERSION, WITH_LATE_TIMERS};
-#[doc(hidden)]
 pub use run_verdict::{RunVerdict, moment};
 pub use seeds::{search, with_either_end};
 #[doc(hidden)]
@@ -163,7 +163,7 @@ pub struct Property<S: Service> {
     /// Name and description.
     pub promise: Guarantee,
     /// Function that checks a trace.
-    pub check: fn(&Trace<ServiceTerms<S>>) -> Verdict,
+    pub check: fn(&Trace<ServiceTerms<S>>) -> Outcome,
 }
 
 /// Requests of a run: the time, the node, and the request.

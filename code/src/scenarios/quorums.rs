@@ -23,18 +23,8 @@ pub fn scenarios() -> Vec<Scenario> {
 /// Time after which a client repeats its request.
 pub const PATIENCE: Time = 100 * MILLIS;
 
-/// Builds the scenario of quorums, in which every node is a replica and a client.
-pub fn plain<N>(
-    name: &'static str,
-    node: impl Fn(Vec<NodeId>, Time) -> N + Send + Sync + 'static,
-) -> Scenario
-where
-    N: Node + Layer<Implements = Registers<u64>>,
-{
-    scenario(definitions::quorum().called(name).owing_only(guarantees()), node)
-}
-
-/// Like [`plain`], but a get must see the finished sets of every node, not only those of its own.
+/// Builds the scenario of quorums, in which every node is a replica and a client. A get must see the finished sets of
+/// every node.
 pub fn overlapping<N>(
     name: &'static str,
     node: impl Fn(Vec<NodeId>, Time) -> N + Send + Sync + 'static,

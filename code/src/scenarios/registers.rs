@@ -17,7 +17,6 @@ use contract::random::{Purpose, below, draws};
 use contract::service::*;
 use properties::{Kind, quorums, registers, short_histories};
 use simulator::{Delay, Fate, FaultMenu, Network, Node, PacketId, Partitions, Rate, Script};
-use std::sync::Arc;
 
 pub use crate::register_labels::style;
 
@@ -72,7 +71,7 @@ where
     let nodes = move |p: &Parameters| {
         vec![node(NodeId::all(p.nodes()).collect(), PATIENCE); p.nodes() as usize]
     };
-    let definition = definition.checking(LINEARIZABLE.name, Arc::new(registers::linearizable));
+    let definition = definition.checking(LINEARIZABLE.name, registers::linearizable);
     Scenario::of(definition, PARAMETERS, nodes, workload)
         .with_hunts(scenes, hunts)
         .with_style(style())
@@ -100,7 +99,7 @@ where
     let nodes = move |p: &Parameters| vec![build(p); p.nodes() as usize];
     let definition = definitions::compare_and_swap()
         .called(name)
-        .checking(LINEARIZABLE.name, Arc::new(registers::linearizable));
+        .checking(LINEARIZABLE.name, registers::linearizable);
     Scenario::of(definition, WITH_KEYS, nodes, |p| {
         Ok(if p.get("keys") == 1 { workload(p, swapping) } else { swapping_of_keys(p) })
     })

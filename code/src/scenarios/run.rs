@@ -1,6 +1,5 @@
 //! Descriptions of runs, reports on them, and the search for runs that break a guarantee.
 
-use crate::run_verdict::Rules;
 use crate::{AnyWorld, Guarantee, Judge, Scenario, Waiting};
 use contract::model::{Model, Nodes, Timing};
 use contract::node::Time;
@@ -87,8 +86,10 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 pub struct Report {
     /// Trace of the run.
     pub trace: Trace<Text>,
-    /// Guarantees, each with its violation, if there is one. That may be [undecided](Violation::is_undecided).
+    /// Guarantees, each with its violation, if there is one.
     pub verdicts: Vec<(Guarantee, Option<Violation>)>,
+    /// The other guarantees, whose checks have used up their budgets, each with the details.
+    pub undecided: Vec<(Guarantee, String)>,
     /// Whether the run stayed within the model of the scenario, so that the guarantees apply.
     pub promised: bool,
     /// Simulated time for which the run went on after the last request and the last fault.
@@ -107,9 +108,7 @@ impl Report {
     }
     /// Returns the guarantees that were broken.
     pub fn violations(&self) -> impl Iterator<Item = (&Guarantee, &Violation)> {
-        let all =
-            self.verdicts.iter().filter_map(|(it, violation)| Some((it, violation.as_ref()?)));
-        all.filter(|(_, violation)| !violation.is_undecided())
+        self.verdicts.iter().filter_map(|(it, violation)| Some((it, violation.as_ref()?)))
     }
     /// Returns the violation of the guarantee with this name.
     pub fn breaks(&self, name: &str) -> Option<&Violation> {
@@ -234,38 +233,7 @@ impl Run {
         script.model().join(Model { links: menu.links(), nodes: Nodes::CrashStop, timing })
     }
 
-    /// Executes the run and checks the guarantees. Fails if the run does not fit the scenario.
-    ///
-    /// The run ends when no event is pending, or when nothing has been delivered for
-    /// [`patience`](Run::patience) after the last request and the last fault. Unlike [`judge`](Run::judge), this
-    /// neither waits for slow timers nor excuses a guarantee.
-    pub fn report(&self, scenario: &Scenario) -> Result<Report, String> {
-        Ok(self.verdict_by(scenario, Rules::Strict)?.report_as_planned(scenario))
-    }
-
-    /// Returns the names of the guarantees that the run breaks. Faster than
-    /// [`report`](Run::report), because it does not convert the trace to text.
-    pub fn broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
-        self.broken_by(scenario, Rules::Strict)
-    }
-
-    /// Like [`broken`](Run::broken), but tolerates unlucky runs: if only liveness is violated, the
-    /// run goes on for twice its patience, and for as long as a timer of up to an hour may still help.
-    pub fn permanently_broken(&self, scenario: &Scenario) -> Result<Vec<&'static str>, String> {
-        self.broken_by(scenario, Rules::WithoutExcuses)
-    }
-
-    pub(crate) fn broken_by(
-        &self,
-        scenario: &Scenario,
-        rules: Rules,
-    ) -> Result<Vec<&'static str>, String> {
-        let outcomes = self.verdict_by(scenario, rules)?.outcomes();
-        Ok(outcomes.iter().filter(|(_, it)| it.is_broken()).map(|(it, _)| it.name).collect())
-    }
-
     /// Executes the run, and returns its trace without checking any guarantee.
-    #[doc(hidden)]
     pub fn played_trace(&self, scenario: &Scenario) -> Result<Trace<Text>, String> {
         let mut world = scenario.open(self)?;
         // A run that cannot be finished has a trace too.
@@ -281,8 +249,8 @@ impl Run {
     ) -> Result<Vec<&'static str>, String> {
         let mut world = scenario.open(self)?;
         let over = self.finish(&mut *world).is_ok();
-        let broken = world.judged_by(judge, over).into_iter();
-        Ok(broken.filter_map(|(guarantee, violation)| violation.map(|_| guarantee.name)).collect())
+        let outcomes = world.judged_by(judge, over).into_iter();
+        Ok(outcomes.filter(|(_, it)| it.is_broken()).map(|(guarantee, _)| guarantee.name).collect())
     }
 
     /// Returns whether the run stays within the model of this scenario.
@@ -313,7 +281,7 @@ impl Run {
 
     /// Returns when the last request and the last fault are over, and the maximum time for which
     /// the run goes on after that.
-    pub(crate) fn end(&self, world: &dyn AnyWorld) -> (Time, Time) {
+    pub fn end(&self, world: &dyn AnyWorld) -> (Time, Time) {
         let healed = world.planned().max(self.menu().until);
         (healed, self.patience().saturating_mul(1 + u64::from(world.requests())))
     }

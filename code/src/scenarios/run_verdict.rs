@@ -12,7 +12,6 @@ const SHORT_WAIT: usize = 5_000;
 /// The verdict on a run: the outcome of each guarantee, and the guarantee to blame.
 ///
 /// It keeps the world that has played the run, so the trace becomes text only for a [report](RunVerdict::report).
-#[doc(hidden)]
 pub struct RunVerdict {
     /// The run.
     pub run: Run,
@@ -37,55 +36,25 @@ struct Finding {
     excuse: Option<&'static str>,
 }
 
-/// The rules of a verdict. Only two released methods of [`Run`] depart from the usual ones.
-#[derive(Clone, Copy)]
-pub(crate) enum Rules {
-    /// It waits, and these circumstances excuse.
-    Usual(Circumstances),
-    /// It waits, but excuses nothing.
-    WithoutExcuses,
-    /// It neither waits nor excuses.
-    Strict,
-}
-
 impl Run {
     /// Plays the run, and judges it. Only premises excuse it, because an owner may ask for faults beyond the model.
-    #[doc(hidden)]
+    ///
+    /// The run ends when no event is pending, or when nothing has been delivered for [`patience`](Run::patience) after the
+    /// last request and the last fault. If only liveness is broken by then, it gets more time. Fails if the run does not fit
+    /// the scenario.
     pub fn verdict(&self, scenario: &Scenario) -> Result<RunVerdict, String> {
         self.verdict_under(scenario, self.circumstances(scenario)?)
     }
 
     /// Like [`Run::verdict`], but these circumstances excuse the run.
-    #[doc(hidden)]
     pub fn verdict_under(
         &self,
         scenario: &Scenario,
         circumstances: Circumstances,
     ) -> Result<RunVerdict, String> {
-        self.verdict_by(scenario, Rules::Usual(circumstances))
-    }
-
-    pub(crate) fn verdict_by(
-        &self,
-        scenario: &Scenario,
-        rules: Rules,
-    ) -> Result<RunVerdict, String> {
         let mut world = scenario.open(self)?;
         let error = self.finish(&mut *world).err();
-        Ok(RunVerdict::by(scenario, self.clone(), world, error, rules))
-    }
-
-    /// Like [`Run::judge`], in a world that has played the run. Only premises excuse it, because a search may be asked to go
-    /// beyond the model.
-    pub fn judge_by_premises(
-        &self,
-        scenario: &Scenario,
-        world: &mut dyn AnyWorld,
-        is_over: bool,
-    ) -> Result<Outcomes, String> {
-        let rules = Rules::Usual(self.circumstances(scenario)?.as_played(world));
-        let (findings, _) = decide(scenario, self, world, is_over, rules);
-        Ok(findings.iter().map(Finding::outcome).collect())
+        Ok(RunVerdict::of(scenario, self.clone(), world, error, circumstances))
     }
 }
 
@@ -94,27 +63,14 @@ impl RunVerdict {
     pub fn of(
         scenario: &Scenario,
         run: Run,
-        world: Box<dyn AnyWorld>,
+        mut world: Box<dyn AnyWorld>,
         error: Option<String>,
         circumstances: Circumstances,
     ) -> Self {
-        RunVerdict::by(scenario, run, world, error, Rules::Usual(circumstances))
-    }
-
-    fn by(
-        scenario: &Scenario,
-        run: Run,
-        mut world: Box<dyn AnyWorld>,
-        error: Option<String>,
-        mut rules: Rules,
-    ) -> Self {
-        let mut circumstances = Circumstances::default();
-        if let Rules::Usual(given) = &mut rules {
-            *given = given.as_played(&mut *world);
-            circumstances = *given;
-        }
+        let circumstances = circumstances.as_played(&mut *world);
         let mut planned = (world.records(), world.now());
-        let (findings, is_wait_shown) = decide(scenario, &run, &mut *world, error.is_none(), rules);
+        let (findings, is_wait_shown) =
+            decide(scenario, &run, &mut *world, error.is_none(), circumstances);
         let mut blame = Vec::new();
         for finding in &findings {
             if let Some(violation) = finding.violation() {
@@ -210,14 +166,19 @@ impl RunVerdict {
     }
 
     fn report_up_to(&self, scenario: &Scenario, (records, end): (usize, Time)) -> Report {
-        let verdict = |finding: &Finding| match &finding.checked {
-            Outcome::Broken(it) | Outcome::Undecided(it) => (finding.guarantee, Some(it.clone())),
-            Outcome::Holds | Outcome::Excused(_) => (finding.guarantee, None),
-        };
+        let (mut verdicts, mut undecided) = (Vec::new(), Vec::new());
+        for Finding { guarantee, checked, .. } in self.findings.iter().filter(|it| !it.is_waived())
+        {
+            match checked.clone() {
+                Outcome::Undecided(details) => undecided.push((*guarantee, details)),
+                decided => verdicts.push((*guarantee, decided.violation())),
+            }
+        }
         let trace = self.world.beginning(records);
         let (healed, bound) = self.run.end(&*self.world);
         Report {
-            verdicts: self.findings.iter().filter(|it| !it.is_waived()).map(verdict).collect(),
+            verdicts,
+            undecided,
             promised: self.run.promised(scenario, trace.nodes),
             went_on: end.saturating_sub(healed),
             bound,
@@ -253,19 +214,16 @@ fn decide(
     run: &Run,
     world: &mut dyn AnyWorld,
     is_over: bool,
-    rules: Rules,
+    circumstances: Circumstances,
 ) -> (Vec<Finding>, bool) {
     let finding = |(guarantee, checked)| {
-        let excuse = match rules {
-            Rules::Usual(circumstances) => scenario.excuse(&guarantee, circumstances),
-            Rules::WithoutExcuses | Rules::Strict => None,
-        };
+        let excuse = scenario.excuse(&guarantee, circumstances);
         Finding { guarantee, checked, excuse }
     };
     let mut findings: Vec<_> = world.outcomes(is_over).into_iter().map(finding).collect();
     let mut late: Vec<_> = findings.iter_mut().filter(|it| it.violation().is_some()).collect();
     let is_unsafe = late.iter().any(|it| it.guarantee.kind == Kind::Safety);
-    if late.is_empty() || is_unsafe || matches!(rules, Rules::Strict) {
+    if late.is_empty() || is_unsafe {
         return (findings, false);
     }
     let (unmet, records, is_slow) = (late.len(), world.records(), slow_timer(world).is_some());
@@ -300,7 +258,6 @@ fn check_safety_again(world: &dyn AnyWorld, findings: &mut [Finding]) {
 }
 
 /// Returns the record of the event that breaks a guarantee. Liveness is broken only after all events.
-#[doc(hidden)]
 pub fn moment(world: &mut dyn AnyWorld, guarantee: &Guarantee, violation: &Violation) -> usize {
     if guarantee.kind == Kind::Liveness {
         return usize::MAX;

@@ -27,8 +27,7 @@ pub fn with_either_end(
 ) -> Result<Option<(Run, Report)>, String> {
     let nodes = scenario.parameters(&run.parameters)?.nodes();
     for run in run.endings(nodes) {
-        #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
-        let report = run.report(scenario)?;
+        let report = run.verdict(scenario)?.report_as_planned(scenario);
         if wanted(&report) {
             return Ok(Some((run, report)));
         }

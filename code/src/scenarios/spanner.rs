@@ -92,7 +92,7 @@ fn ends_while_ordered() -> Property<Transactions> {
     Property {
         check: |trace| {
             let is_ordered = transactions::crashed(trace).is_disjoint(&[A, B].into());
-            if is_ordered { (ends().check)(trace) } else { Ok(()) }
+            if is_ordered { (ends().check)(trace) } else { crate::Outcome::Holds }
         },
         ..ends()
     }

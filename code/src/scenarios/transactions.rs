@@ -24,29 +24,8 @@ pub fn scenarios() -> Vec<Scenario> {
 /// Uncertainty that nodes assume for their clocks in these runs.
 pub const UNCERTAINTY: Time = 4 * MILLIS;
 
-/// Builds the scenario in which each node has a key of its own. Updates write one node's key, and
-/// snapshots read all keys.
-pub fn commit_wait<U, M>(name: &'static str, upper: fn(u32) -> U) -> Scenario
-where
-    U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
-    M: Value,
-{
-    scenario(definitions::commit_wait().called(name).owing_only(guarantees()), upper)
-        .allowing(|_| {})
-}
-
-/// Like [`commit_wait`], and also checks that a transaction waits neither for a snapshot of the future, nor for a node
-/// that has none of its keys.
-pub fn strict_commit_wait<U, M>(name: &'static str, upper: fn(u32) -> U) -> Scenario
-where
-    U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,
-    M: Value,
-{
-    scenario(definitions::commit_wait().called(name).owing_only(strict_guarantees()), upper)
-        .allowing(|_| {})
-}
-
-/// Like [`commit_wait`], and also checks that no transaction aborts without a reason.
+/// Builds the scenario in which each node has a key of its own. Updates write one node's key, and snapshots read all keys.
+/// No transaction may abort without a reason.
 pub fn committing<U, M>(name: &'static str, upper: fn(u32) -> U) -> Scenario
 where
     U: Layer<Implements = Transactions, Uses = ReliableLink<M>>,

@@ -12,13 +12,13 @@ impl Report {
     pub fn verdicts_as_text(&self) -> String {
         let mut lines = Vec::new();
         for (guarantee, violation) in &self.verdicts {
-            let word = match violation {
-                None => "holds",
-                Some(it) if it.is_undecided() => "unknown",
-                Some(_) => "BROKEN",
-            };
+            let word = if violation.is_some() { "BROKEN" } else { "holds" };
             lines.push(format!("{word:<8}{:<32} {}", guarantee.name, guarantee.says));
             lines.extend(violation.iter().map(|it| format!("        {}", it.explanation)));
+        }
+        for (guarantee, details) in &self.undecided {
+            lines.push(format!("unknown {:<32} {}", guarantee.name, guarantee.says));
+            lines.push(format!("        the check has used up its budget: {details}"));
         }
         lines.extend(self.marks_as_text());
         lines.extend(self.error.iter().map(|error| format!("ERROR   {error}")));

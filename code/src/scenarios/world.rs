@@ -12,9 +12,10 @@ use simulator::erased::{AnyValue, Erased};
 use simulator::fault::in_order;
 use simulator::hand::{Hand, Move, PendingEvent};
 use simulator::trace::{Text, Trace};
-use simulator::{EventId, Fault, Script, World};
+use simulator::{EventId, Fault, Script, TraceOf, World};
 use std::any::TypeId;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Run that is controlled step by step, for any algorithm.
 pub trait AnyWorld {
@@ -43,21 +44,13 @@ pub trait AnyWorld {
     fn facts(&self, node: NodeId) -> Vec<Fact>;
     /// Returns the whole state of a node as text, or `None` while it is down.
     fn state(&self, node: NodeId) -> Option<String>;
-    /// Returns the guarantees, each with its violation, if there is one. Liveness is checked only
-    /// if the run is `over`. A guarantee whose check is undecided is left out.
-    fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)>;
-    /// Like `verdicts`, with the guarantees that are undecided. No guarantee is excused here: see [`Run::judge`].
-    #[expect(clippy::disallowed_methods, reason = "the checks from which a verdict is made")]
-    fn outcomes(&self, over: bool) -> Outcomes {
-        let outcome = |(guarantee, violation): (_, Option<_>)| {
-            (guarantee, violation.map_or(Outcome::Holds, Outcome::Broken))
-        };
-        self.verdicts(over).into_iter().map(outcome).collect()
-    }
-    /// Returns the violation of the guarantee with this name, as in `verdicts`.
+    /// Returns the outcome of each guarantee. Liveness is checked only if the run is `over`. No guarantee is excused
+    /// here: see [`Run::verdict`].
+    fn outcomes(&self, over: bool) -> Outcomes;
+    /// Returns the violation of the guarantee with this name, as in `outcomes`.
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation>;
-    /// Returns the guarantees of `judge` with their violations, as in `verdicts`.
-    fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)>;
+    /// Returns the guarantees of `judge` with their outcomes, as in `outcomes`.
+    fn judged_by(&self, judge: &Judge, over: bool) -> Outcomes;
     /// Returns the number of requests in the workload, including those that the script leaves out.
     fn requests(&self) -> u32;
     /// Returns the time of the last planned request or fault.
@@ -91,8 +84,7 @@ pub enum Further {
     Fault(Fault),
 }
 
-/// Function that checks selected guarantees of a trace, and returns each with its violation, if
-/// there is one.
+/// Function that checks selected guarantees of a trace, and returns each with its outcome.
 pub struct Judge(Box<Judging>);
 
 type Judging = dyn Fn(&Trace<Erased>, &dyn Fn(&Guarantee) -> bool) -> Outcomes;
@@ -103,11 +95,18 @@ impl Judge {
         Judge::of_all(Definition::new("", "").owing(properties).obligations)
     }
 
+    /// Creates a judge of one guarantee.
+    pub fn of_one<S: Service>(guarantee: Guarantee, check: fn(&TraceOf<S>) -> Verdict) -> Self {
+        let mut definition = Definition::<S>::new("", "");
+        definition.oblige(guarantee, Arc::new(move |trace| check(trace).into()));
+        Judge::of_all(definition.obligations)
+    }
+
     /// Creates a judge of one guarantee that reads no request or indication, and so needs no copy of the trace.
     pub fn of_any_service(guarantee: Guarantee, check: fn(&Trace<Erased>) -> Verdict) -> Self {
         Judge(Box::new(move |trace, is_judged| {
             is_judged(&guarantee)
-                .then(|| (guarantee, Outcome::of(check(trace))))
+                .then(|| (guarantee, Outcome::from(check(trace))))
                 .into_iter()
                 .collect()
         }))
@@ -126,7 +125,7 @@ impl Judge {
                 return Vec::new();
             }
             let trace = trace.of_service();
-            judged.iter().map(|it| (it.guarantee, Outcome::of((it.check)(&trace)))).collect()
+            judged.iter().map(|it| (it.guarantee, (it.check)(&trace))).collect()
         }))
     }
 }
@@ -243,18 +242,15 @@ impl AnyWorld for Opened {
     fn state(&self, node: NodeId) -> Option<String> {
         self.hand.world().node(node).map(|state| format!("{state:#?}"))
     }
-    fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        Outcome::decided(self.judged(&self.judge, over, |_| true))
-    }
     fn outcomes(&self, over: bool) -> Outcomes {
         self.judged(&self.judge, over, |_| true)
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
         let judged = self.judged(&self.judge, over, |it| it.name == guarantee);
-        Outcome::decided(judged).into_iter().find_map(|(_, violation)| violation)
+        judged.into_iter().find_map(|(_, outcome)| outcome.violation())
     }
-    fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        Outcome::decided(self.judged(judge, over, |_| true))
+    fn judged_by(&self, judge: &Judge, over: bool) -> Outcomes {
+        self.judged(judge, over, |_| true)
     }
     fn requests(&self) -> u32 {
         self.requests

@@ -9,7 +9,7 @@
 //! let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
 //! let mut tried = 0;
 //! for variation in Systematic::of(&fifo, 1).at_most(20).of_run(&fifo, &fifo.scenes()[0]) {
-//!     assert!(variation.unwrap().run.broken(&fifo).unwrap().is_empty());
+//!     assert!(variation.unwrap().run.verdict(&fifo).unwrap().blamed().is_none());
 //!     tried += 1;
 //! }
 //! assert!(tried > 1);
@@ -44,10 +44,8 @@ pub use plan::{Budget, Method, Search, short_runs};
 pub use rounds::Rounds;
 #[doc(hidden)]
 pub use scaled::{LARGE, MODERATE, Rule};
-#[doc(hidden)]
-pub use smallest::smaller_verdict;
-pub use smallest::{Smallest, shrink, shrink_beside, smallest};
+pub use smallest::{Smallest, shrink, shrink_beside, smaller_verdict};
 pub use sweep::Sweep;
-pub use systematic::{Change, RunChange, Systematic, Variation, Variations, crash_points};
+pub use systematic::{RunChange, Systematic, Variation, Variations, crash_points};
 pub use tally::Tally;
 pub use trial::{assert_guarantees, first_violation};

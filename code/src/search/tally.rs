@@ -42,8 +42,7 @@ impl Tally {
     }
 
     fn add(&mut self, scenario: &Scenario, run: &Run) -> Result<(), String> {
-        #[expect(clippy::disallowed_methods, reason = "the inner loop of a sweep")]
-        let report = run.report(scenario)?;
+        let report = run.verdict(scenario)?.report_as_planned(scenario);
         self.runs += 1;
         self.promised += u64::from(report.promised);
         self.errors += u64::from(report.error.is_some());

@@ -9,6 +9,7 @@ use distsys::search::{RunChange, Systematic};
 use distsys::sim::{EventId, Fault, What};
 use distsys::spec::atomic_commit;
 use std::collections::BTreeSet;
+use tests::strict::Strict;
 use tests::{golden, mutants};
 
 /// Returns the nodes that have indicated an event whose text starts with `what`, one for each
@@ -61,7 +62,8 @@ fn wherever_the_coordinator_crashes_those_in_doubt_wait_for_it_and_then_all_agre
     let mut rows: Vec<[String; 4]> = Vec::new();
     for ((event, done, gone), (same, _, back)) in gone.iter().zip(&back) {
         assert_eq!(event, same);
-        let (never, report) = (gone.report(&scenario).unwrap(), back.report(&scenario).unwrap());
+        let (never, report) =
+            (gone.strict_report(&scenario).unwrap(), back.strict_report(&scenario).unwrap());
         assert!(report.broken().is_none() && never.broken().is_none(), "{event:?} {done}");
         // Participants in doubt wait while the coordinator is down; after its recovery no node is
         // in doubt.

@@ -7,6 +7,7 @@ use distsys::scenarios::{self, Run};
 use distsys::service::{CommitRequest, Transaction, Write};
 use distsys::sim::{Fault, Network, Script, What, World};
 use tests::golden;
+use tests::strict::Strict;
 
 /// Returns the transaction whose write stays at C. A begins T1 at once, and asks to commit it at the time `first`.
 /// D begins T2 at the time `second`, and asks to commit it a second later. All times are in milliseconds.
@@ -47,7 +48,7 @@ fn the_locks_of_a_transaction_in_doubt_never_expire() {
 fn fault_tolerant_commit_goes_on_after_an_abandoned_transaction() {
     let scenario = scenarios::commit::scenarios().remove(1);
     let run = Run::new(&scenario, 0).with("abandoned", 1).with("rest", 5_000);
-    let report = run.with_script(Script::calm()).report(&scenario).unwrap();
+    let report = run.with_script(Script::calm()).strict_report(&scenario).unwrap();
     assert_eq!(report.broken(), None);
     let commit = What::Deliver { indication: "Ended(T2, Commit)".to_string() };
     assert_eq!(report.trace.records.iter().filter(|it| it.what == commit).count(), 3);

@@ -95,7 +95,7 @@ pub fn run(input: &[u8]) {
     let text = serde_json::to_string(&run).expect("a run can be written");
     assert_eq!(serde_json::from_str::<Run>(&text).expect("and read again"), run);
     if let Some(scenario) = scenarios().into_iter().find(|scenario| scenario.name == run.subject) {
-        let _ = run.report(&scenario);
+        let _ = run.verdict(&scenario).map(|verdict| verdict.report(&scenario));
     }
 }
 

@@ -14,6 +14,7 @@ use distsys::sim::{
 };
 use distsys::spec::{fifo_link, reliable_link};
 use tests::hunts::assert_kept;
+use tests::strict::Strict;
 use tests::{effort, golden, mutants};
 
 // Scripts, with one situation each. The pages show the golden files.
@@ -124,7 +125,7 @@ fn crash_at_the_boundary(name: &str, done: u32) -> Report {
         ..Script::default()
     };
     let run = Run::new(&scenario, 0).with("messages", 1).with("rounds", 2).with_faults(calm());
-    run.with_script(script).report(&scenario).unwrap()
+    run.with_script(script).strict_report(&scenario).unwrap()
 }
 
 /// Keeps alfa's first arrival and the copy that arrives after the recovery, and what B does then.
@@ -189,7 +190,7 @@ fn durable_links_keep_their_guarantees_wherever_two_crashes_strike() {
         let runs = Systematic::crashes(2, 100 * MILLIS).of_run(&scenario, &run);
         let mut number = 0;
         for run in runs.map(|next| next.unwrap().run) {
-            assert_kept(&scenario, &run, &run.report(&scenario).unwrap());
+            assert_kept(&scenario, &run, &run.strict_report(&scenario).unwrap());
             number += 1;
         }
         assert!(effort::edited() || number > 1_000, "only {number} runs");
@@ -201,7 +202,7 @@ fn without_stable_storage_some_crash_breaks_the_order() {
     let scenario = mutants::scenario("fifo-link");
     let run = Run::new(&scenario, 0).with("messages", 1).with("rounds", 3).with_faults(calm());
     let runs = Systematic::crashes(1, 100 * MILLIS).of_run(&scenario, &run);
-    let reports = runs.map(|next| next.unwrap().run.report(&scenario).unwrap());
+    let reports = runs.map(|next| next.unwrap().run.strict_report(&scenario).unwrap());
     let broken = reports.filter(|report| report.breaks("fifo_link::order").is_some());
     let broken: Vec<_> = broken.collect();
     assert!(!broken.is_empty());

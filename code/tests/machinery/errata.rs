@@ -2,6 +2,7 @@
 
 use distsys::scenarios::Run;
 use distsys::sim::What;
+use tests::strict::Strict;
 use tests::{golden, mutants};
 use zoo::{Mutant, TOPICS};
 
@@ -44,11 +45,11 @@ fn each_literal_version_breaks_a_guarantee_in_a_small_run_and_the_repaired_one_k
             .zip(mutants::smallest_runs(topic))
             .find(|(mutant, _)| mutant.name == name)
             .unwrap();
-        let report = run.report(&mutant.scenario().unwrap()).unwrap();
+        let report = run.strict_report(&mutant.scenario().unwrap()).unwrap();
         assert!(report.breaks(mutant.breaks).is_some(), "{name}");
         let repaired = mutants::scenario(mutant.scenario);
         let same = Run { subject: mutant.scenario.to_string(), ..run };
-        assert!(same.report(&repaired).unwrap().breaks(mutant.breaks).is_none(), "{name}");
+        assert!(same.strict_report(&repaired).unwrap().breaks(mutant.breaks).is_none(), "{name}");
         let broken = report.verdicts.iter().filter(|(_, violation)| violation.is_some());
         let broken: Vec<_> = broken.map(|(guarantee, _)| guarantee.says).collect();
         let asked = report

@@ -8,6 +8,7 @@ use distsys::search::Tally;
 use distsys::sim::marks::*;
 use distsys::sim::{Fault, FaultMenu, Partitions, Rate, Record, Text, What};
 use std::fmt::Write;
+use tests::strict::Strict;
 use tests::{effort, golden};
 
 /// Fault menus, each with the situation that it must cause, if any.
@@ -64,7 +65,7 @@ fn the_bare_majority_that_is_left_has_work_to_do() {
         for menu in ["none", "loss=20%", "crashes=6", "partitions=2 pauses=2"] {
             for seed in 0..effort::seeds(FEW, SEEDS) {
                 let run = run(&scenario, menu).with_seed(seed).with_heal(Heal::Majority);
-                let report = run.report(&scenario).unwrap();
+                let report = run.strict_report(&scenario).unwrap();
                 let after = |record: &&Record<Text>| record.at > run.faults.until;
                 let late = report.trace.records.iter().filter(after);
                 let delivered = late.filter(|record| matches!(record.what, What::Deliver { .. }));
@@ -81,7 +82,7 @@ fn crashes_for_good_leave_a_majority_whatever_the_end() {
         for (nodes, dead) in [(3, 1), (5, 2)] {
             let menu = "crashes=9 aimed=50%".parse().unwrap();
             let run = Run::new(&scenario, seed).with("nodes", nodes).with_faults(menu);
-            let trace = run.with_heal(heal).report(&scenario).unwrap().trace;
+            let trace = run.with_heal(heal).played_trace(&scenario).unwrap();
             let crashed = |record: &&Record<Text>| matches!(record.what, What::Crash { .. });
             assert_eq!(trace.records.iter().filter(crashed).count(), dead, "seed {seed}");
         }
@@ -94,7 +95,7 @@ fn slow_networks_are_given_the_time_they_need() {
     for menu in ["delay=20s", "delay=heavy:1s", "loss=90%"] {
         for seed in 0..10 {
             let run = Run::new(&scenario, seed).with_faults(menu.parse().unwrap());
-            let report = run.report(&scenario).unwrap();
+            let report = run.strict_report(&scenario).unwrap();
             assert!(report.promised);
             assert_eq!(report.broken(), None, "{menu}, seed {seed}");
         }
@@ -209,7 +210,7 @@ trait Crashes {
 }
 impl Crashes for Vec<Run> {
     fn map_crashes(&self, scenario: &Scenario) -> Vec<u64> {
-        let crashes = |run: &Run| run.report(scenario).unwrap().marks().get(CRASH).copied();
+        let crashes = |run: &Run| run.strict_report(scenario).unwrap().marks().get(CRASH).copied();
         self.iter().map(|run| crashes(run).unwrap_or(0)).collect()
     }
 }
@@ -218,7 +219,7 @@ impl Crashes for Vec<Run> {
 fn liveness_is_judged_within_a_bound_after_the_last_fault() {
     let fifo = scenario("fifo-link");
     let menu = FaultMenu { partitions: Partitions::symmetric(1), ..FaultMenu::default() };
-    let report = run(&fifo, "none").with_faults(menu).report(&fifo).unwrap();
+    let report = run(&fifo, "none").with_faults(menu).strict_report(&fifo).unwrap();
     let requests = 3 * 2 * 2 * 3;
     let patience = 10 * SECONDS + 2 * 20 * MILLIS;
     assert_eq!(report.bound, patience * (1 + requests));
@@ -229,7 +230,7 @@ fn liveness_is_judged_within_a_bound_after_the_last_fault() {
     let stuck = |until| {
         let menu = FaultMenu { until, ..FaultMenu::default() };
         let run = run(&fifo, "none").with_faults(menu).with_script(script.clone());
-        run.report(&fifo).unwrap()
+        run.strict_report(&fifo).unwrap()
     };
     let soon = stuck(0);
     assert!(soon.breaks("reliable_link::delivery").is_some() && !soon.promised);
@@ -248,7 +249,12 @@ fn hostile_messages_make_no_algorithm_panic() {
                 "tamper=40% spoof=30% replay=20% byzantine=1".parse().unwrap();
             menu.network.loss = Rate::percent(10);
             let run = run(&scenario, "none").with_faults(menu).with_seed(seed);
-            assert_eq!(run.report(&scenario).unwrap().error, None, "{} {seed}", scenario.name);
+            assert_eq!(
+                run.strict_report(&scenario).unwrap().error,
+                None,
+                "{} {seed}",
+                scenario.name
+            );
         }
     }
 }

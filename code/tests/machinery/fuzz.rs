@@ -7,6 +7,7 @@ use std::fs;
 use std::path::PathBuf;
 use tests::effort;
 use tests::fuzz::inputs;
+use tests::strict::Strict;
 
 fn corpus(target: &str) -> PathBuf {
     shell::package_folder().join("../fuzz/corpus").join(target)
@@ -120,7 +121,7 @@ fn the_corpus_has_runs_and_traces_of_every_scenario() {
     for scenario in scenarios() {
         let run = scenario.hunts().swap_remove(0).with_seed(1);
         if std::env::var_os("BLESS").is_some() && !corpus("run").join(scenario.name).exists() {
-            let mut trace = run.report(&scenario).unwrap().trace;
+            let mut trace = run.played_trace(&scenario).unwrap();
             trace.records.truncate(30);
             fs::write(corpus("run").join(scenario.name), serde_json::to_string(&run).unwrap())
                 .unwrap();
@@ -131,7 +132,7 @@ fn the_corpus_has_runs_and_traces_of_every_scenario() {
             |target| fs::read_to_string(corpus(target).join(scenario.name)).unwrap_or_default();
         let (run, trace) = (text("run"), text("trace"));
         let is_read = serde_json::from_str::<Run>(&run)
-            .is_ok_and(|run| run.report(&scenario).is_ok())
+            .is_ok_and(|run| run.strict_report(&scenario).is_ok())
             && serde_json::from_str::<Trace<Text>>(&trace).is_ok();
         assert!(
             is_read,

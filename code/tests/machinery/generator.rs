@@ -57,7 +57,7 @@ fn every_kind_of_fault_happens() {
     let (abd, mut seen) = (named("abd"), BTreeSet::new());
     let has_all = (0..1_000).any(|seed| {
         let run = drawn_run(&abd, seed).unwrap();
-        seen.extend(faults_in(&run, &run.report(&abd).unwrap().trace));
+        seen.extend(faults_in(&run, &run.played_trace(&abd).unwrap()));
         seen.len() == 8
     });
     assert!(has_all, "{seen:?}");
@@ -80,12 +80,12 @@ fn runs_stay_within_their_model_and_depend_only_on_the_seed() {
 fn a_generated_run_waits_for_a_late_packet_and_no_longer() {
     let detector = named("failure-detector");
     let mut run = Run { version: distsys::scenarios::GENERATED, ..Run::new(&detector, 0) };
-    let first = run.report(&detector).unwrap().trace.records.iter().find_map(|it| match it.what {
+    let first = run.played_trace(&detector).unwrap().records.iter().find_map(|it| match it.what {
         What::Send { id, .. } => Some(id),
         _ => None,
     });
     run.script.fates.insert(first.unwrap(), Fate::After(vec![100 * SECONDS]));
-    let end = run.report(&detector).unwrap().trace.records.last().unwrap().at;
+    let end = run.played_trace(&detector).unwrap().records.last().unwrap().at;
     assert!((105 * SECONDS..125 * SECONDS).contains(&end), "{end}");
 }
 

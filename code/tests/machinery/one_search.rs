@@ -6,6 +6,7 @@ use distsys::search::{Budget, Method, Search};
 use grader::{Effort, InProcess, judge, watched};
 use rayon::prelude::*;
 use templates::Template;
+use tests::strict::Strict;
 use zoo::{Mutant, Topic, UNSEEN};
 
 /// Returns the first method that finds a run that goes wrong, and that run.
@@ -21,7 +22,8 @@ fn found(scenario: &Scenario) -> Option<(Method, Run)> {
 fn every_algorithm_of_the_course_withstands_the_search() {
     let failure = |scenario: &Scenario| {
         let (method, run) = found(scenario)?;
-        let (broken, json) = (run.broken(scenario).unwrap(), serde_json::to_string(&run).unwrap());
+        let (broken, json) =
+            (run.strictly_broken(scenario).unwrap(), serde_json::to_string(&run).unwrap());
         Some(format!("{method:?} finds that {} breaks {broken:?} in {json}", scenario.name))
     };
     let failures: Vec<_> = scenarios().par_iter().with_max_len(1).filter_map(failure).collect();

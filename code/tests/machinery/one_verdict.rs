@@ -191,7 +191,9 @@ fn by_the_quick_runs(program: Program) -> Blamed {
 
 fn by_the_grader(scenario: &Scenario, run: &Run) -> Blamed {
     let task = Task::Play { run: run.clone(), twice: false };
-    let Answer::Broken(broken) = grader::foreign::carry_out(scenario, task, &mut |_| {}) else {
+    let Answer::Played(grader::Judgement { broken, .. }) =
+        grader::foreign::carry_out(scenario, task, &mut |_| {})
+    else {
         panic!("the run does not fit")
     };
     broken.into_iter().next()

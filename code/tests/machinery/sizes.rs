@@ -6,6 +6,7 @@ use distsys::link::Retransmit;
 use distsys::raft::Raft;
 use distsys::scenarios::{Run, Scenario, quorums};
 use distsys::sim::{World, WorldOf};
+use tests::strict::Strict;
 
 #[test]
 #[should_panic(
@@ -32,7 +33,7 @@ fn a_scenario_builds_as_many_nodes_as_its_parameter_says() {
         |_| Ok(Vec::new()),
     );
     assert_eq!(
-        Run::new(&scenario, 0).broken(&scenario).unwrap_err(),
+        Run::new(&scenario, 0).strictly_broken(&scenario).unwrap_err(),
         "mine builds 5 nodes, but its parameter \"nodes\" is 3"
     );
 }

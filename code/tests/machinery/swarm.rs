@@ -11,6 +11,7 @@ use distsys::spec::{Kind, registers, reliable_broadcast};
 use rayon::prelude::*;
 use std::env::var_os;
 use std::ops::Range;
+use tests::strict::Strict;
 use tests::swarm::{Counts, PANIC, Swarm, from_one_node};
 
 /// Returns the seeds in `DISTSYS_SEEDS`, or a few that the tests of the topics do not usually play.
@@ -54,7 +55,11 @@ fn total_order_by_a_leader_needs_only_the_leader() {
                 .records
                 .iter()
                 .any(|it| it.node == A && matches!(it.what, What::Crash { .. }));
-            if is_led { reliable_broadcast::delivery(trace) } else { Ok(()) }
+            if is_led {
+                reliable_broadcast::delivery(trace).into()
+            } else {
+                distsys::scenarios::Outcome::Holds
+            }
         },
     }]);
     for seed in 0..30 {
@@ -71,7 +76,7 @@ fn test(scenario: &Scenario) {
 #[test]
 #[should_panic(expected = "BROKEN registers::termination")]
 fn an_algorithm_that_waits_for_all_nodes_fails() {
-    test(&quorums::plain("quorum", |all, patience| {
+    test(&quorums::overlapping("quorum", |all, patience| {
         Quorum::new(all.clone(), patience).with_quorums(all.len(), 1)
     }));
 }
@@ -81,7 +86,10 @@ fn an_algorithm_that_waits_for_all_nodes_fails() {
 fn a_property_that_excuses_a_crashed_minority_fails() {
     let lenient = || {
         let promise = Guarantee { name: "termination", says: "", kind: Kind::Liveness };
-        vec![Property { promise, check: registers::termination_without_crash }]
+        vec![Property {
+            promise,
+            check: |trace| registers::termination_without_crash(trace).into(),
+        }]
     };
     let nodes = |p: &Parameters| {
         vec![Quorum::<u64>::new(NodeId::all(p.nodes()), quorums::PATIENCE); p.nodes() as usize]
@@ -101,7 +109,7 @@ fn undecided_runs_do_not_count_as_passes() {
 
 #[test]
 fn a_panic_is_counted_with_its_seed() {
-    let scenario = quorums::plain("quorum", |_, _| -> Quorum<u64> { panic!("on purpose") });
+    let scenario = quorums::overlapping("quorum", |_, _| -> Quorum<u64> { panic!("on purpose") });
     assert_eq!(Swarm::of(&scenario).count(3..5).broken[PANIC], (2, 3));
 }
 
@@ -113,6 +121,6 @@ fn a_crashed_minority_does_not_excuse_a_mutant() {
         let swarm = Swarm::of(&scenario);
         let mut runs =
             (0..500).map(|seed| swarm.workload(seed).0.with("nodes", 5).with_heal(Heal::Majority));
-        assert!(runs.any(|run| !run.broken(&scenario).unwrap().is_empty()), "{name}");
+        assert!(runs.any(|run| !run.strictly_broken(&scenario).unwrap().is_empty()), "{name}");
     }
 }

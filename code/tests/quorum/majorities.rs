@@ -37,7 +37,11 @@ fn assert_linearizable<N: Node + Layer<Implements = Registers<u64>>>(node: &N, w
             world.fault_at(at + SECONDS / 2, Fault::Heal(vec![me], order[reached..].into()));
         }
         world.run_until(10 * SECONDS).unwrap();
-        assert_eq!(registers::linearizable(&world.trace()), Ok(()), "seed {seed}");
+        assert_eq!(
+            registers::linearizable(&world.trace()),
+            distsys::scenarios::Outcome::Holds,
+            "seed {seed}"
+        );
     }
 }
 

@@ -4,6 +4,7 @@ use distsys::node::{NodeId, SECONDS};
 use distsys::quorum::Quorum;
 use distsys::scenarios::{Run, quorums};
 use distsys::sim::Script;
+use tests::strict::Strict;
 use tests::{effort, golden};
 
 #[test]
@@ -14,9 +15,9 @@ fn a_client_sees_its_own_sets_if_and_only_if_the_quorums_meet() {
             let quorums = (w as usize, r as usize);
             let node =
                 move |all, patience| Quorum::new(all, patience).with_quorums(quorums.0, quorums.1);
-            let scenario = quorums::plain("quorum", node);
+            let scenario = quorums::overlapping("quorum", node).for_the_course();
             let is_stale = |run: &Run| {
-                let report = run.report(&scenario).unwrap();
+                let report = run.strict_report(&scenario).unwrap();
                 report.breaks("quorums::read_after_write").is_some()
             };
             let apart = is_stale(&quorums::apart(&scenario, n, w, r));

@@ -2,6 +2,7 @@
 
 use distsys::scenarios::{Run, search};
 use tests::effort;
+use tests::strict::Strict;
 use zoo::{HARMLESS, Mutant};
 
 /// A test that rejects one of these is too strict. The runs must stay random: see the zoo.
@@ -14,7 +15,7 @@ fn recorded_harmless_changes_keep_every_guarantee() {
         for hunt in scenario.hunts().iter().filter(|hunt| !hunt.script.calm) {
             let nodes = scenario.parameters(&hunt.parameters).unwrap().nodes();
             for run in (0..seeds).flat_map(|seed| hunt.with_seed(seed).endings(nodes)) {
-                let broken = run.broken(&scenario).unwrap();
+                let broken = run.strictly_broken(&scenario).unwrap();
                 let replay = || serde_json::to_string(&run).unwrap();
                 assert!(broken.is_empty(), "{} breaks {broken:?} in {}", mutant.name, replay());
             }

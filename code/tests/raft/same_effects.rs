@@ -13,7 +13,7 @@ fn recorded_without_options_both_have_the_same_effects_in_the_same_order() {
     let seeds = effort::seeds(4, 60);
     let course = replicated("raft", course::Raft::new);
     let with_options = replicated("raft", |n| raft::Raft::new(n).with(raft::Options::default()));
-    let records = |scenario: &Scenario, run: &Run| run.report(scenario).unwrap().trace.records;
+    let records = |scenario: &Scenario, run: &Run| run.played_trace(scenario).unwrap().records;
     for hunt in course.hunts().iter().chain(&course.scenes()) {
         let nodes = course.parameters(&hunt.parameters).unwrap().nodes();
         for run in (0..seeds).flat_map(|seed| hunt.with_seed(seed).endings(nodes)) {

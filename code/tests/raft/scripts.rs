@@ -15,6 +15,7 @@ use distsys::spec::raft;
 use distsys::stable::Stable;
 use std::collections::{BTreeSet, VecDeque};
 use std::ops::RangeInclusive;
+use tests::strict::Strict;
 use tests::{golden, mutants};
 
 type Made = fn(&Scenario) -> Run;
@@ -107,7 +108,7 @@ const PICTURES: [(&str, RangeInclusive<u64>); 4] = [
 fn raft_survives_each_script_and_the_runs_are_pinned() {
     let scenario = mutants::scenario("raft");
     for (name, made, caption, until) in SCRIPTS {
-        let report = made(&scenario).report(&scenario).unwrap();
+        let report = made(&scenario).strict_report(&scenario).unwrap();
         assert!(report.promised && report.broken().is_none(), "{name}: {:?}", report.broken());
         let mut trace = report.trace;
         trace.records.retain(|record| record.at <= until * MILLIS);
@@ -140,7 +141,7 @@ fn a_crash_while_entries_are_replaced_loses_no_committed_entry() {
         let faults = run.script.faults.get_or_insert_default();
         faults.push((2_411 * MILLIS, Fault::CrashTearing(C, place)));
         faults.push((2_450 * MILLIS, Fault::Recover(C)));
-        let report = run.report(&scenario).unwrap();
+        let report = run.strict_report(&scenario).unwrap();
         assert!(report.promised && report.broken().is_none(), "{place}: {:?}", report.broken());
         let mut of_c = report.trace.records.iter().filter(|record| record.node == C);
         golden::pin(of_c.any(|record| matches!(record.what, What::Crash { .. })), true);

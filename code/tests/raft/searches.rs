@@ -11,6 +11,7 @@ use distsys::search::Rounds;
 use distsys::service::{LogCall, LogEvent, MemberChange, ReplicatedLog};
 use distsys::sim::What;
 use distsys::spec::replicated_log;
+use tests::strict::Strict;
 use tests::systems::{assert_holds, search};
 use tests::{effort, mutants};
 use zoo::Mutant;
@@ -22,7 +23,7 @@ fn in_rounds(scenario: &Scenario) -> Option<Vec<&'static str>> {
     let run = Run::new(scenario, 0).with_faults(scenario.hunts()[3].faults.clone());
     let runs = [run.clone().with("nodes", 2).with("members", 1), run];
     let found = Rounds::new(scenario, runs, 0).unwrap().search(events).unwrap();
-    found.map(|run| run.broken(scenario).unwrap())
+    found.map(|run| run.strictly_broken(scenario).unwrap())
 }
 
 #[test]

@@ -11,6 +11,7 @@ use distsys::service::{Broadcast, CausalBroadcast, Deliver, FifoTotalOrderBroadc
 use distsys::spec::Kind;
 use std::marker::PhantomData;
 use tests::effort;
+use tests::strict::Strict;
 
 #[test]
 fn a_state_machine_stands_on_raft_as_well() {
@@ -19,7 +20,7 @@ fn a_state_machine_stands_on_raft_as_well() {
     });
     for hunt in scenario.hunts() {
         for seed in 0..effort::seeds(5, 100) {
-            let report = hunt.with_seed(seed).report(&scenario).unwrap();
+            let report = hunt.with_seed(seed).strict_report(&scenario).unwrap();
             // A leader that has only entries of old terms commits nothing before the next
             // broadcast, so liveness properties may fail.
             let safety = report.broken().filter(|(guarantee, _)| guarantee.kind == Kind::Safety);
@@ -61,7 +62,7 @@ fn an_account_over_causal_broadcast_comes_apart() {
             .hunts()
             .into_iter()
             .flat_map(|hunt| (0..20).map(move |seed| hunt.with_seed(seed)));
-        runs.any(|run| run.report(&scenario).unwrap().breaks(guarantee).is_some())
+        runs.any(|run| run.strict_report(&scenario).unwrap().breaks(guarantee).is_some())
     };
     assert!(breaks("replicated_state::one_order"));
     assert!(breaks("replicated_state::same_updates_same_state"));

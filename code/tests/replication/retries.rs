@@ -24,7 +24,10 @@ fn the_checker_takes_a_retry_for_the_same_operation() {
     };
     let trace = retried(1);
     assert_eq!(History::of(&trace).unwrap().operations.len(), 1);
-    assert_eq!((linearizable(&trace), termination(&trace)), (Ok(()), Ok(())));
+    assert_eq!(
+        (linearizable(&trace), termination(&trace)),
+        (distsys::scenarios::Outcome::Holds, Ok(()))
+    );
     assert!(termination(&trace.excerpt(|_, what| !matches!(what, What::Deliver { .. }))).is_err());
     assert!(matches!(History::of(&retried(2)), Err(HistoryError::Open(..))));
 }
@@ -37,7 +40,7 @@ fn the_checker_rejects_a_retry_that_takes_effect_again() {
         world.request_at(second * SECONDS, A, request);
     }
     world.run().unwrap();
-    assert!(linearizable(&world.trace()).is_err());
+    assert!(linearizable(&world.trace()).is_broken());
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

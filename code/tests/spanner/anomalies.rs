@@ -4,6 +4,7 @@ use distsys::layer::SECONDS;
 use distsys::scenarios::{Run, spanner};
 use distsys::sim::{EventId, Script};
 use tests::mutants;
+use tests::strict::Strict;
 use tests::{effort, golden};
 
 const PROMISE: &str = "transactions::strictly_serializable";
@@ -19,7 +20,7 @@ fn recorded_the_checker_names_what_weaker_designs_allow() {
         runs = 0;
         for run in scenario.hunts() {
             for seed in 0..if effort::thorough() { 12 } else { 4 } {
-                let report = run.with_seed(seed).report(&scenario).unwrap();
+                let report = run.with_seed(seed).strict_report(&scenario).unwrap();
                 runs += 1;
                 if let Some(violation) = report.breaks(PROMISE) {
                     let name = violation.explanation.split(':').next().unwrap_or_default();
@@ -50,7 +51,8 @@ fn a_snapshot_of_the_past_is_no_stale_read() {
     let timers = [(EventId::Request(3), 2 * SECONDS)].into();
     let script = Script { without: [1, 2].into(), timers, ..Script::calm() };
     let run = Run::new(&scenario, 0).with("nodes", 2).with("operations", 2).with_script(script);
-    let report = run.with("ahead", 1).with("apart", 0).with("gap", 0).report(&scenario).unwrap();
+    let report =
+        run.with("ahead", 1).with("apart", 0).with("gap", 0).strict_report(&scenario).unwrap();
     assert!(format!("{:?}", report.trace.records).contains("'x': None, 'y': None, 'z': None"));
     assert_eq!(report.breaks(PROMISE), None);
 }

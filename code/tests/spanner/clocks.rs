@@ -7,7 +7,6 @@ use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MICROS, MILLIS, SECONDS, Time};
 use distsys::link::Retransmit;
 use distsys::scenarios::{Run, Scenario, transactions};
-use distsys::search::smallest;
 use distsys::service::{Invoke, OpId, Tx};
 use distsys::sim::clock::{EPOCH, LocalClock};
 use distsys::sim::{Delay, Fault, Network, Script, What, World};
@@ -16,6 +15,7 @@ use distsys::spec::transactions::{
     external_consistency, in_timestamp_order, interval_holds_true_time, stamped_while_open,
 };
 use tests::golden;
+use tests::strict::{Strict, smallest};
 
 /// Writes x at A, and y at B `apart` microseconds after the start of the first write. Returns
 /// whether each of three properties holds.
@@ -74,10 +74,10 @@ fn recorded_a_clock_outside_its_bound_is_found_out_and_drawn() {
         Run::new(&scenario, seed).with("nodes", 2).with("snapshots", 0).with_script(script)
     };
     let broken = "transactions::external_consistency";
-    let breaks = |seed: &u64| beyond(*seed).broken(&scenario).unwrap().contains(&broken);
+    let breaks = |seed: &u64| beyond(*seed).strictly_broken(&scenario).unwrap().contains(&broken);
     let seed = (0..40).find(breaks).unwrap();
     let run = beyond(seed);
-    let report = run.report(&scenario).unwrap();
+    let report = run.strict_report(&scenario).unwrap();
     assert!(!report.promised, "a clock outside its bound is outside the model");
     let (_, report) = smallest(&scenario, &run, broken).unwrap();
     let violation = report.breaks(broken).unwrap();

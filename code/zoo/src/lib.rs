@@ -14,7 +14,7 @@ pub use mutants::{HARMLESS, Mutant, NAMED, Place, TOPICS, Topic, UNSEEN};
 use distsys::layer::{MILLIS, NodeId};
 use distsys::model::Nodes;
 use distsys::scenarios::{ActiveMutant, Report, Run, Scenario, search};
-use distsys::search::{Systematic, Variation, Variations, smallest};
+use distsys::search::{Systematic, Variation, Variations, shrink};
 use distsys::sim::{Fate, FaultMenu, Network, PacketId, Script};
 use std::cell::Cell;
 
@@ -139,22 +139,17 @@ impl Mutant {
 
     /// Returns the smallest run found in which the mutant breaks its property, starting from this one, and from crashes
     /// at every possible point of a short run.
-    #[expect(clippy::disallowed_methods, reason = "it is released with this report")]
-    pub fn smallest(&self, run: &Run) -> Result<(Run, Report), String> {
+    pub fn smallest(&self, run: &Run) -> Result<Run, String> {
         let scenario = self.scenario()?;
-        let mut best = smallest(&scenario, run, self.breaks)?;
-        if let Some(run) = self.hunt_by_crashes(&scenario)? {
-            let other = smallest(&scenario, &run, self.breaks)?;
-            if other.1.trace.records.len() < best.1.trace.records.len() {
-                best = other;
-            }
-        }
-        Ok(best)
+        let length = |run: &Run| run.played_trace(&scenario).map(|trace| trace.records.len());
+        let best = shrink(&scenario, run, self.breaks)?.run;
+        let Some(run) = self.hunt_by_crashes(&scenario)? else { return Ok(best) };
+        let other = shrink(&scenario, &run, self.breaks)?.run;
+        Ok(if length(&other)? < length(&best)? { other } else { best })
     }
 
     /// Returns the first run that breaks the property among the systematic changes of the [scenes](Scenario::scenes) of
     /// the scenario, fewest changes first, at most `most` of each scene.
-    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     pub fn hunt_by_changes(&self, changes: u32, most: usize) -> Result<Hunt, String> {
         let scenario = self.scenario()?;
         let scenes = scenario.scenes();
@@ -172,7 +167,7 @@ impl Mutant {
                         break;
                     }
                     tried += 1;
-                    if next.run.broken(&scenario)?.contains(&self.breaks) {
+                    if next.run.verdict(&scenario)?.violation(self.breaks).is_some() {
                         return Ok(Hunt { found: Some(next), tried, cut_off: false });
                     }
                 }
@@ -185,7 +180,6 @@ impl Mutant {
     /// Tries one crash at every point of a short run, and returns the first run that breaks the property. The short
     /// runs have one message, two, or two that are reordered. Returns `None` unless the scenario has crash-recovery
     /// nodes and a `messages` parameter.
-    #[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
     fn hunt_by_crashes(&self, scenario: &Scenario) -> Result<Option<Run>, String> {
         let has_messages = scenario.parameters.iter().any(|it| it.name == "messages");
         if scenario.model.nodes != Nodes::CrashRecovery || !has_messages {
@@ -203,7 +197,7 @@ impl Mutant {
         for run in [run(1), run(2), run(2).with_script(late)] {
             for next in Systematic::crashes(1, 500 * MILLIS).of_run(scenario, &run) {
                 let run = next?.run;
-                if run.broken(scenario)?.contains(&self.breaks) {
+                if run.verdict(scenario)?.violation(self.breaks).is_some() {
                     return Ok(Some(run));
                 }
             }

@@ -6,7 +6,8 @@ mod lab;
 
 use distsys::layer::{NodeId, Service, Value};
 use distsys::sim::{Node, TraceOf};
-use distsys::spec::{Kind, Verdict};
+use distsys::spec::Kind;
+use distsys::spec::outcome::Outcome;
 use std::process::ExitCode;
 
 pub use course::show_scenario;
@@ -102,11 +103,11 @@ impl<R: Value, I: Value> Algorithm<R, I> {
 
     /// See [`distsys::Algorithm::guarantee`].
     #[must_use]
-    pub fn guarantee(
+    pub fn guarantee<T: Into<Outcome>>(
         self,
         kind: Kind,
         says: &'static str,
-        check: impl Fn(&TraceOf<Interface<R, I>>) -> Verdict + Send + Sync + 'static,
+        check: impl Fn(&TraceOf<Interface<R, I>>) -> T + Send + Sync + 'static,
     ) -> Self {
         Algorithm(self.0.guarantee(kind, says, check))
     }

@@ -6,7 +6,7 @@ use distsys::sim::What;
 /// Returns the number of the leader's requests and the most entries in one, while 300 messages are broadcast in 100 ms.
 fn requests(scenario: &Scenario) -> (usize, usize) {
     let run = Run::new(scenario, 1).with("messages", 100).with("gap", 1).with("apart", 3_000);
-    let records = run.report(scenario).expect("it can be run").trace.records;
+    let records = run.played_trace(scenario).expect("it can be run").records;
     let entries = records.iter().filter_map(|record| match &record.what {
         What::Send { packet, .. } if packet.contains("LogRequest") => {
             Some(packet.matches("Entry").count())

@@ -554,10 +554,10 @@ fn a_late_answer_does_not_count_for_another_operation() {
         Mistaken::<LateAnswersToAbd>::new(Abd::new(all, patience))
     });
     assert_eq!(rejected_for("LateAnswersToAbd", abd), "registers::linearizable");
-    let quorum = quorums::plain("quorum", |all, patience| {
+    let quorum = quorums::overlapping("quorum", |all, patience| {
         Mistaken::<LateAnswersToQuorum>::new(Quorum::new(all, patience))
     });
-    assert_eq!(rejected_for("LateAnswersToQuorum", quorum), "quorums::read_after_write");
+    assert_eq!(rejected_for("LateAnswersToQuorum", quorum), "quorums::no_stale_read");
 }
 
 // Texts.

@@ -17,6 +17,7 @@ use distsys::spec::Kind;
 use grader::{Explained, Failure, InProcess, Why, explain, watched};
 use solutions::{SOLUTIONS, Solution};
 use templates::Template;
+use tests::strict::Strict;
 
 /// Mistakes that are found and explained quickly.
 const QUICK: [&str; 4] = [
@@ -68,7 +69,7 @@ impl Report {
     /// Returns the first event that has other effects than it has in the correct solution.
     fn first_wrong_event(&self, records: &[Record<Text>]) -> Option<usize> {
         let run = Run { subject: self.correct.name.to_string(), ..self.explained.run.clone() };
-        let correct = run.report(&self.correct).unwrap().trace.records;
+        let correct = run.played_trace(&self.correct).unwrap().records;
         let first = records.iter().zip(&correct).take_while(|(a, b)| a == b).count();
         let event = |it: &[Record<Text>]| it.get(first).filter(|it| it.event().is_none())?.cause;
         // If one run omits an effect, its next record may be the loss of a packet that was sent earlier.
@@ -77,7 +78,7 @@ impl Report {
 
     /// Says whether the first wrong event is marked, or whether the screen has one of its kind.
     fn place_of_cause(&self) -> &'static str {
-        let records = self.explained.run.report(&self.scenario).unwrap().trace.records;
+        let records = self.explained.run.played_trace(&self.scenario).unwrap().records;
         let Some(wrong) = self.first_wrong_event(&records) else { return "unknown" };
         let cause = &self.explained.shown.cause;
         if cause.summary.contains("^^^") && cause.marked.last().is_some_and(|it| it.0 == wrong) {
@@ -103,7 +104,7 @@ impl Report {
             "the mistake is to blame",
         )?;
 
-        let report = run.report(scenario)?;
+        let report = run.strict_report(scenario)?;
         let cited = report.breaks(guarantee).map_or(Vec::new(), |it| it.records.clone());
         let safety = report.verdicts.iter().filter(|it| it.0.kind == Kind::Safety);
         let first = safety.filter_map(|it| it.1.as_ref()?.records.iter().max()).min();
@@ -186,8 +187,7 @@ fn is_ending_true(
     let mut world = scenario.open(run)?;
     if ending.starts_with("Some nodes are slow") {
         return Ok(run
-            .report(scenario)?
-            .trace
+            .played_trace(scenario)?
             .records
             .iter()
             .any(|it| matches!(it.what, What::Slow { lag: 1.. })));
@@ -315,7 +315,7 @@ fn a_missing_event_is_noticed() {
     let solution = SOLUTIONS.iter().find(|it| it.name == "abd/rounds/ack-before-store").unwrap();
     let mut report = Report::of(solution);
     let true_one = report.explained.clone();
-    let records = true_one.run.report(&report.scenario).unwrap().trace.records;
+    let records = true_one.run.played_trace(&report.scenario).unwrap().records;
     for place in 0..true_one.shown.cause.records.len() {
         report.explained = true_one.clone();
         let removed = report.explained.shown.cause.records.remove(place);

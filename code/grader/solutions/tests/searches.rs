@@ -3,12 +3,13 @@
 //! A search reports a violation only after the run has been replayed from its script.
 
 use distsys::scenarios::{Run, Scenario, scenarios};
-use distsys::search::{Rounds, smallest};
+use distsys::search::Rounds;
 use distsys::sim::{Fate, Fault, Script};
 use distsys::spec::Kind;
 use grader::{Answer, Effort, InProcess, Plan, Player, Task, excuse, grade, watched};
 use solutions::SOLUTIONS;
 use templates::Template;
+use tests::strict::{Strict, smallest};
 
 /// Plays only the two searches and the generator's runs, with other seeds.
 struct Reseeded<'a>(InProcess<'a>, u64, &'a Plan);
@@ -90,7 +91,7 @@ fn what_it_finds_is_an_ordinary_run_within_the_model() {
         assert_eq!(excuse(&scenario, run, Kind::Safety), Ok(None));
     }
     // Timers are late only at slow nodes, and never in the runs of earlier releases.
-    let trace = |run: &Run| run.report(&scenario).unwrap().trace;
+    let trace = |run: &Run| run.played_trace(&scenario).unwrap();
     let punctual = Run { script: Script { faults: None, ..run.script.clone() }, ..run.clone() };
     assert_ne!(trace(&run), trace(&Run { version: 2, ..run.clone() }));
     assert_eq!(trace(&punctual), trace(&Run { version: 2, ..punctual.clone() }));
@@ -129,7 +130,7 @@ fn no_algorithm_of_the_course_raises_an_alarm() {
     for scenario in scenarios() {
         let found = Rounds::new(&scenario, scenario.hunts(), 0).unwrap().search(events).unwrap();
         alarms.extend(found.map(|run| {
-            format!("{}: {:?}", scenario.name, run.report(&scenario).unwrap().broken())
+            format!("{}: {:?}", scenario.name, run.strict_report(&scenario).unwrap().broken())
         }));
     }
     assert!(alarms.is_empty(), "{alarms:#?}");

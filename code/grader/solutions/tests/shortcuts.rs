@@ -4,7 +4,7 @@
 
 use distsys::scenarios::{Run, Scenario};
 use grader::foreign::carry_out;
-use grader::{Answer, Effort, Failure, Grade, Player, Task, Why, grade};
+use grader::{Answer, Effort, Failure, Grade, Judgement, Player, Task, Why, grade};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, Mutex};
@@ -19,9 +19,6 @@ static STORED: LazyLock<Mutex<BTreeMap<String, String>>> = LazyLock::new(|| {
     let lines = text.lines().filter_map(|line| line.split_once('\t'));
     Mutex::new(lines.map(|(name, json)| (name.into(), json.into())).collect())
 });
-
-/// The answer to a task that is left out.
-const NOTHING_BROKEN: Answer = Answer::Broken(Vec::new());
 
 /// How the grader has found a mistake.
 #[derive(Serialize, Deserialize)]
@@ -68,7 +65,9 @@ impl Candidate<'_> {
                     }
                     answer
                 }
-                Task::Steer { .. } | Task::Play { .. } if !is_sampled => NOTHING_BROKEN,
+                Task::Steer { .. } | Task::Play { .. } if !is_sampled => {
+                    Answer::breaking(Vec::new())
+                }
                 _ => self.play(task),
             }
         })
@@ -93,8 +92,9 @@ impl Candidate<'_> {
         let mut failing = Vec::new();
         let grade = self.grade(Effort::Usual, |task| {
             let answer = self.play(task.clone());
-            if let (Task::Play { run, .. }, Answer::Broken(broken))
-            | (_, Answer::Steered { run, broken, .. }) = (&task, &answer)
+            if let (Task::Play { run, .. }, Answer::Played(Judgement { broken, .. }))
+            | (_, Answer::Steered { run, judgement: Judgement { broken, .. }, .. }) =
+                (&task, &answer)
                 && !broken.is_empty()
             {
                 failing.push((run.clone(), task));
@@ -119,13 +119,13 @@ impl Candidate<'_> {
                 Rejection::Searched { guarantee, run },
                 Task::Vary { .. } | Task::Aim { .. } | Task::Reorder { .. },
             ) => match self.play(Task::Play { run: run.clone(), twice: false }) {
-                Answer::Broken(broken) if broken.contains(guarantee) => {
+                Answer::Played(Judgement { broken, .. }) if broken.contains(guarantee) => {
                     Answer::Found(Some((run.clone(), vec![guarantee.clone()])), 1)
                 }
-                _ => NOTHING_BROKEN,
+                _ => Answer::breaking(Vec::new()),
             },
             (_, Task::Shrink { run, .. }) => Answer::Smallest(run.clone()),
-            _ => NOTHING_BROKEN,
+            _ => Answer::breaking(Vec::new()),
         })
     }
 

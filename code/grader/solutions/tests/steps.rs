@@ -37,6 +37,7 @@ fn steered(
         plan.situations.iter().enumerate().rev().filter(move |(_, it)| it.0.class == class);
     let tasks = situations.flat_map(move |(situation, it)| {
         (0..it.1).map(move |number| Task::Steer {
+            is_aloud: false,
             template: template.name.into(),
             situation,
             number,
@@ -58,7 +59,7 @@ fn the_runs_of_a_step_have_the_faults_that_it_names() {
             let title = format!("{}: {}", step.name, step.wanted).to_lowercase();
             for (words, is_fault) in FAULTS {
                 let has_it = |run: &Run| {
-                    run.report(&scenario).unwrap().trace.records.iter().any(|it| is_fault(&it.what))
+                    run.played_trace(&scenario).unwrap().records.iter().any(|it| is_fault(&it.what))
                 };
                 let fixed = plan.runs.iter().filter(|it| it.0 == step.runs).map(|it| it.1.clone());
                 let mut runs = steered(template, &scenario, &plan, step.runs).chain(fixed);
@@ -80,9 +81,9 @@ impl Player for Evasive {
             Task::Steer { situation, .. } => Answer::Steered {
                 run: self.1.clone(),
                 is_reached: situation != self.0,
-                broken: vec![],
+                judgement: grader::Judgement::default(),
             },
-            _ => Answer::Broken(vec![]),
+            _ => Answer::breaking(vec![]),
         };
         tasks.into_iter().map(answer).collect()
     }
@@ -117,9 +118,9 @@ impl Player for Breaking {
     fn play(&mut self, tasks: Vec<Task>, _: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
         let answer = |task| match task {
             Task::Steer { situation, .. } if situation == self.0 => {
-                Answer::Broken(self.1.map(String::from).into())
+                Answer::breaking(self.1.map(String::from).into())
             }
-            _ => Answer::Broken(vec![]),
+            _ => Answer::breaking(vec![]),
         };
         tasks.into_iter().map(answer).collect()
     }
@@ -171,7 +172,7 @@ struct Answering<F>(F);
 
 impl<F: FnMut(Task) -> Option<Answer>> Player for Answering<F> {
     fn play(&mut self, tasks: Vec<Task>, _: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
-        tasks.into_iter().map(|it| self.0(it).unwrap_or(Answer::Broken(vec![]))).collect()
+        tasks.into_iter().map(|it| self.0(it).unwrap_or(Answer::breaking(vec![]))).collect()
     }
 }
 
@@ -202,7 +203,7 @@ fn the_find_of_a_search_is_charged_to_the_step_that_owns_it() {
 
 #[test]
 fn later_steps_earn_their_marks_unless_the_nodes_do_nothing() {
-    let broken = |name: &str| Some(Answer::Broken(vec![name.into()]));
+    let broken = |name: &str| Some(Answer::breaking(vec![name.into()]));
     let only_in_scripts =
         |task| broken("raft::election_safety").filter(|_| matches!(task, Task::Steer { .. }));
     assert_eq!(signs(&mut Answering(only_in_scripts)), "✓✗✓✓✗✗✓✓✓");
@@ -216,7 +217,7 @@ fn a_search_that_finds_the_same_violation_costs_no_further_step() {
     let lost = || vec!["raft::leader_completeness".to_string()];
     let mut player = Answering(|task| match task {
         Task::Steer { situation, .. } if plan.situations[situation].0.class == Runs::Crashes => {
-            Some(Answer::Broken(lost()))
+            Some(Answer::breaking(lost()))
         }
         Task::Aim { .. } => Some(Answer::Found(Some((plan.scenes[0].clone(), lost())), 1)),
         _ => None,

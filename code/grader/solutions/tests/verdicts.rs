@@ -6,6 +6,7 @@ use solutions::{SOLUTIONS, Solution};
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 use templates::Template;
+use tests::strict::Strict;
 
 include!(concat!(env!("OUT_DIR"), "/tests.rs"));
 
@@ -38,7 +39,7 @@ fn check(name: &str) {
         return assert!(matches!(why, Why::Broken(_)), "{why:?}");
     }
     if let Some(Failure { step, run, why }) = failure {
-        let report = run.report(&watched((solution.scenario)())).expect("it can be run");
+        let report = run.strict_report(&watched((solution.scenario)())).expect("it can be run");
         panic!("step {} rejects it: {why:?}\n{:?}\n{run:?}", step + 1, report.broken());
     }
     let unreached: Vec<_> = situations.iter().filter(|(_, is_reached)| !is_reached).collect();

@@ -218,6 +218,8 @@ pub struct CommitState {
     ready: BTreeMap<Transaction, Vec<Write>>,
     /// As a participant: the outcome of each transaction that has ended.
     ended: BTreeMap<Transaction, Outcome>,
+    /// The writes of the committed transactions.
+    data: BTreeMap<char, u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -233,12 +235,16 @@ impl Stable for CommitState {
         match step {
             CommitWrite::Decided(tx, outcome) => _ = self.decided.insert(tx, outcome),
             CommitWrite::Ready(tx, writes) => _ = self.ready.insert(tx, writes),
-            CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
+            CommitWrite::Ended(tx, outcome) => {
+                self.ended.insert(tx, outcome);
+                if outcome == Outcome::Commit {
+                    self.data.extend(self.ready.get(&tx).into_iter().flatten().map(|it| (it.key, it.value)));
+                }
+            }
         }
     }
 }
 
-/// Makes the scenario as projects of earlier releases do, which do not show their data.
 pub fn scenario() -> Scenario {
-    commit::two_phase("two-phase-commit", CommitByAsking::new)
+    commit::two_phase_with_data("two-phase-commit", CommitByAsking::new, |node| node.kept.data.clone())
 }

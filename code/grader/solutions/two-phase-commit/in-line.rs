@@ -230,12 +230,15 @@ impl Log {
     fn ended(&self, tx: Transaction) -> Option<Outcome> {
         self.of(tx).find_map(|it| if let Entry::Ended(it) = it { Some(*it) } else { None })
     }
+    fn data(&self) -> BTreeMap<char, u64> {
+        let committed = self.0.iter().filter(|(_, entry)| *entry == Entry::Ended(Outcome::Commit));
+        committed.filter_map(|(tx, _)| self.ready(*tx)).flatten().map(|it| (it.key, it.value)).collect()
+    }
     fn has_voted(&self, tx: Transaction) -> bool {
         self.ready(tx).is_some() || self.ended(tx).is_some()
     }
 }
 
-/// Makes the scenario as projects of earlier releases do, which do not show their data.
 pub fn scenario() -> Scenario {
-    commit::two_phase("two-phase-commit", CommitInLine::new)
+    commit::two_phase_with_data("two-phase-commit", CommitInLine::new, |node| node.log.data())
 }

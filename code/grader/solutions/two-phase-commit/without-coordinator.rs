@@ -185,6 +185,8 @@ pub struct CommitState {
     voted: BTreeMap<Transaction, (BTreeSet<NodeId>, Option<Vec<Write>>)>,
     /// The outcome of each transaction that has ended.
     ended: BTreeMap<Transaction, Outcome>,
+    /// The writes of the committed transactions.
+    data: BTreeMap<char, u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -200,12 +202,16 @@ impl Stable for CommitState {
             CommitWrite::Voted(tx, participants, work) => {
                 _ = self.voted.insert(tx, (participants, work));
             }
-            CommitWrite::Ended(tx, outcome) => _ = self.ended.insert(tx, outcome),
+            CommitWrite::Ended(tx, outcome) => {
+                self.ended.insert(tx, outcome);
+                if outcome == Outcome::Commit {
+                    self.data.extend(self.voted[&tx].1.iter().flatten().map(|it| (it.key, it.value)));
+                }
+            }
         }
     }
 }
 
-/// Makes the scenario as projects of earlier releases do, which do not show their data.
 pub fn scenario() -> Scenario {
-    commit::two_phase("two-phase-commit", CommitWithoutCoordinator::new)
+    commit::two_phase_with_data("two-phase-commit", CommitWithoutCoordinator::new, |node| node.kept.data.clone())
 }

@@ -11,7 +11,7 @@ use crate::solution::limits;
 use crate::trials::watched::watched;
 use distsys::draw::Style;
 use distsys::layer::Service;
-use distsys::scenarios::{Guarantee, Judge, Property, Run, Scenario};
+use distsys::scenarios::{Guarantee, Judge, Run, Scenario};
 use distsys::sim::erased::ServiceTerms;
 use distsys::sim::trace::Trace;
 use distsys::spec::{Kind, Verdict};
@@ -135,7 +135,7 @@ impl<S: Service> OwnTests<S> {
 
     fn catch(&self, scenario: &Scenario) -> Caught {
         let guarantee = Guarantee { name: "yours", says: "your property", kind: Kind::Liveness };
-        let judge = Judge::of(vec![Property { promise: guarantee, check: self.property }]);
+        let judge = Judge::of_one::<S>(guarantee, self.property);
         let run = (self.scenario)(scenario);
         may_take_long(scenario, &run);
         let verdict = run.verdict(scenario)?;
@@ -165,7 +165,8 @@ fn may_take_long(scenario: &Scenario, run: &Run) {
 fn against(scenario: &Scenario, judge: &Judge, run: Run) -> Result<Against, String> {
     let mut world = scenario.open(&run)?;
     let over = run.finish(&mut *world).is_ok();
-    let broken = world.judged_by(judge, over).into_iter().find_map(|(_, violation)| violation);
+    let broken =
+        world.judged_by(judge, over).into_iter().find_map(|(_, outcome)| outcome.violation());
     let (says, records) = broken.map_or_else(Default::default, |it| (it.explanation, it.records));
     let records: Vec<usize> = records.into_iter().map(|record| record as usize).collect();
     let (trace, style) = (world.trace(), scenario.style.clone());

@@ -6,7 +6,7 @@ use crate::report::steps_in_run::{StepInRun, steps_in_run};
 use crate::trials::plan::Effort;
 use crate::verdict::charges::{Why, judged};
 use crate::verdict::judge::{Failure, Grade, StepResult, Steps, grade_steps, played_smaller};
-use crate::verdict::known::{SMALLER, noted};
+use crate::verdict::known::smaller;
 use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::Scenario;
 use std::cell::RefCell;
@@ -154,7 +154,7 @@ impl Player for Reporting<'_> {
             }
             enough(answer)
         });
-        self.smaller += noted(&answers, SMALLER);
+        self.smaller += smaller(&answers);
         answers
     }
 }

@@ -5,7 +5,7 @@ use super::{Runner, shown};
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::charges::why;
 use crate::verdict::judge::played_smaller;
-use crate::verdict::known::{SMALLER, noted};
+use crate::verdict::known::smaller;
 use crate::verdict::task::{Answer, Task};
 use crate::workers::execute::NO_PROJECT;
 use crate::workers::tasks::Tasks;
@@ -29,7 +29,12 @@ fn first_run(scenario: &Scenario) -> Run {
 
 /// Returns a task for the first run, and one for each method.
 fn all_tasks(scenario: &Scenario) -> Vec<Task> {
-    let method = |situation| Task::Steer { template: NO_PROJECT.into(), situation, number: 0 };
+    let method = |situation| Task::Steer {
+        template: NO_PROJECT.into(),
+        situation,
+        number: 0,
+        is_aloud: false,
+    };
     let first = Task::Play { run: first_run(scenario), twice: true };
     [first].into_iter().chain((0..Method::ALL.len()).map(method)).collect()
 }
@@ -61,7 +66,7 @@ pub(super) fn verdict(runner: &mut dyn Runner, scenario: &Scenario) -> Result<Ve
             verdict.tried.push(Tried { count, about: method.about() });
         }
     }
-    verdict.remarks.extend(played_smaller(noted(&answers, SMALLER)));
+    verdict.remarks.extend(played_smaller(smaller(&answers)));
     Ok(verdict)
 }
 

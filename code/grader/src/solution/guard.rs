@@ -224,7 +224,7 @@ impl AnyWorld for Watched {
             let result = self.guard(|world| watchdog::finish(world, until, limit));
             let is_paused =
                 result.is_err() && (self.checkpoint + 1..=self.limit).contains(&self.records());
-            if !is_paused || self.verdicts(false).iter().any(|(_, broken)| broken.is_some()) {
+            if !is_paused || self.outcomes(false).iter().any(|(_, it)| it.is_broken()) {
                 return result;
             }
             self.checkpoint *= 4;
@@ -250,9 +250,6 @@ impl AnyWorld for Watched {
     }
     fn state(&self, node: NodeId) -> Option<String> {
         self.world.state(node)
-    }
-    fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        Outcome::decided(self.outcomes(over))
     }
     fn outcomes(&self, over: bool) -> Outcomes {
         let mut outcomes = self.world.outcomes(over && self.panicked.is_none());
@@ -283,7 +280,7 @@ impl AnyWorld for Watched {
         }
         self.world.breaks(guarantee, over)
     }
-    fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
+    fn judged_by(&self, judge: &Judge, over: bool) -> Outcomes {
         self.world.judged_by(judge, over && self.panicked.is_none())
     }
     fn requests(&self) -> u32 {

@@ -40,10 +40,6 @@ static SCALED: [(Situation, Rule); 13] = [
     (drawn("a value that is written again", Runs::Cut, 1), Rule::Rewrites),
 ];
 
-/// The bit in the number of a drawn run that has it reported after each decision, which takes longer than the run. A
-/// further field of `Task::Steer` would break the programs that make tasks.
-pub(crate) const ALOUD: u64 = 1 << 40;
-
 const fn drawn(name: &'static str, class: Runs, runs: u64) -> Situation {
     Situation { name, unless: "", class, runs, parameters: &[], script: |_| Ok(()) }
 }
@@ -110,16 +106,16 @@ impl Trials {
         allowed
     }
 
-    /// Draws the run with this number.
+    /// Draws the run with this number. If it `is_aloud`, `on_run` gets the run after each decision.
     pub(crate) fn draw(
         &self,
         scenario: &Scenario,
         situation: &Situation,
         number: u64,
+        is_aloud: bool,
         on_run: &mut dyn FnMut(&Run),
     ) -> Result<Run, String> {
         let (class, hunts) = (situation.class, (self.hunts)(scenario));
-        let (is_aloud, number) = (number & ALOUD > 0, number & !ALOUD);
         if let Some(rule) = self.rule(situation) {
             let allow = |run: &Run| self.allowed(scenario, run, class);
             return rule.run((scenario, &hunts), number, &allow, &mut |run| {

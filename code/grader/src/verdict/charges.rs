@@ -1,6 +1,6 @@
 //! Decides which step a violation is charged to.
 
-use super::task::Answer;
+use super::task::{Answer, Judgement};
 use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN, is_about_the_code};
 use distsys::scenarios::Scenario;
 use distsys::spec::Kind;
@@ -78,8 +78,8 @@ pub fn why_step_fails(
 /// Returns the reason why an answer fails these guarantees. If the run breaks several, that is the earliest.
 pub fn why(answer: &Answer, judged: &[String]) -> Option<Why> {
     match answer {
-        Answer::Broken(broken)
-        | Answer::Steered { broken, .. }
+        Answer::Played(Judgement { broken, .. })
+        | Answer::Steered { judgement: Judgement { broken, .. }, .. }
         | Answer::Found(Some((_, broken)), _) => {
             broken.iter().find(|name| judged.contains(name)).cloned().map(Why::Broken)
         }

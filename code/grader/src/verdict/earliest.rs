@@ -1,5 +1,6 @@
 //! The violations of a run in the order of its verdict, with the grader's rule for those of one event.
 
+use super::task::Judgement;
 use crate::solution::guard::NO_PANIC;
 use distsys::scenarios::{AnyWorld, Guarantee, Run, RunVerdict, Scenario, moment};
 use distsys::sim::Move;
@@ -7,15 +8,13 @@ use distsys::spec::Kind;
 use std::collections::BTreeMap;
 use templates::{Judged, TEMPLATES};
 
-/// Stands among the broken guarantees of a run if a check has used up its budget. No step judges it, so it fails none. A
-/// further field of `Answer` would break the programs that make answers.
-pub(crate) const UNDECIDED: &str = "check::undecided";
-
 /// Returns the safety guarantees that a world has broken, each with the record of the event that breaks it.
 #[expect(clippy::disallowed_methods, reason = "the inner loop of shrinking")]
 pub(crate) fn moments(world: &mut dyn AnyWorld) -> BTreeMap<&'static str, usize> {
-    let safety = world.verdicts(false).into_iter().filter(|(it, _)| it.kind == Kind::Safety);
-    safety.filter_map(|(it, violation)| Some((it.name, moment(world, &it, &violation?)))).collect()
+    let safety = world.outcomes(false).into_iter().filter(|(it, _)| it.kind == Kind::Safety);
+    safety
+        .filter_map(|(it, outcome)| Some((it.name, moment(world, &it, &outcome.violation()?))))
+        .collect()
 }
 
 /// Returns the guarantees that a verdict blames. Within one event, a panic comes first, and then the guarantees that have a
@@ -28,16 +27,13 @@ pub(crate) fn blamed(verdict: &RunVerdict) -> Vec<Guarantee> {
     blame.into_iter().map(|(guarantee, _)| guarantee).collect()
 }
 
-/// Plays a run, and returns the names of the guarantees that are [blamed]. The list may end in [`UNDECIDED`].
-pub(crate) fn broken(scenario: &Scenario, run: &Run) -> Result<Vec<String>, String> {
-    Ok(names(&run.verdict(scenario)?))
-}
-
-/// Returns what [`broken`] does, for a verdict.
-pub(crate) fn names(verdict: &RunVerdict) -> Vec<String> {
-    let names = blamed(verdict).into_iter().map(|it| it.name);
-    let undecided = verdict.is_undecided(|_| true).then_some(UNDECIDED);
-    names.chain(undecided).map(str::to_string).collect()
+/// Returns what a player says of a run with this verdict.
+pub(crate) fn judgement(verdict: &RunVerdict) -> Judgement {
+    Judgement {
+        broken: blamed(verdict).iter().map(|it| it.name.to_owned()).collect(),
+        is_undecided: verdict.is_undecided(|_| true),
+        is_smaller: false,
+    }
 }
 
 /// Returns the run up to the first event after which a safety guarantee is broken, if `cited` records are far more

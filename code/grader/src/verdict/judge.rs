@@ -1,8 +1,7 @@
 //! Judges the steps one after the other.
 
 use super::charges::{Why, is_liveness, judged, owned, why, why_step_fails};
-use super::earliest::UNDECIDED;
-use super::known::{Known, SMALLER, noted};
+use super::known::{Known, smaller};
 use super::searches::{InVain, search, vary};
 use super::task::{Answer, Player, Task};
 use crate::solution::guard::NO_PANIC;
@@ -185,7 +184,7 @@ impl Grading<'_> {
             self.known.answers(class).any(|it| why(it, &owned).is_some_and(|it| counts(&it)));
         let doubt = if is_masked {
             Some("a run breaks a guarantee of another step first")
-        } else if 2 * noted(self.known.answers(class), UNDECIDED) > runs {
+        } else if 2 * self.known.undecided(class) > runs {
             Some("a check has used up its budget in most runs")
         } else {
             None
@@ -296,12 +295,12 @@ impl Grading<'_> {
                 remarks.push(format!("not reached: {}", situation.name));
             }
         }
-        if let runs @ 1.. = noted(self.known.answers(class), UNDECIDED) {
+        if let runs @ 1.. = self.known.undecided(class) {
             remarks.push(format!(
                 "{runs} of these runs show nothing, because a check has used up its budget"
             ));
         }
-        remarks.extend(played_smaller(noted(self.known.answers(class), SMALLER)));
+        remarks.extend(played_smaller(smaller(self.known.answers(class))));
         self.grade.undecided.extend(undecided.is_some().then_some(step));
         let untried = Vec::from_iter(undecided);
         (self.on_step)(&StepResult { step, runs, is_passed: true, untried, remarks });

@@ -1,6 +1,6 @@
 //! Plays the planned runs of a class, and remembers their answers.
 
-use super::charges::{Why, why};
+use super::charges::Why;
 use super::task::{Answer, Player, Task};
 use crate::trials::Situation;
 use crate::trials::plan::Plan;
@@ -8,14 +8,9 @@ use distsys::scenarios::Run;
 use std::collections::BTreeMap;
 use templates::{Runs, Template};
 
-/// Stands among the broken guarantees of a large run that was played with fewer requests. No step judges it, so it fails
-/// none.
-pub(crate) const SMALLER: &str = "run::smaller";
-
-/// Returns the number of answers that have this note among their broken guarantees.
-pub(crate) fn noted<'a>(answers: impl IntoIterator<Item = &'a Answer>, note: &str) -> usize {
-    let note = [note.to_owned()];
-    answers.into_iter().filter(|it| matches!(why(it, &note), Some(Why::Broken(_)))).count()
+/// Returns the number of answers whose run was played with fewer requests.
+pub(crate) fn smaller<'a>(answers: impl IntoIterator<Item = &'a Answer>) -> usize {
+    answers.into_iter().filter_map(Answer::judgement).filter(|it| it.is_smaller).count()
 }
 
 /// The answers so far, so that no run is repeated for a second step.
@@ -34,7 +29,16 @@ impl Known {
         {
             let tasks = if it.is_drawn() { &mut drawn } else { &mut tasks };
             tasks.extend((0..*runs).map(|number| {
-                (*class, Task::Steer { template: template.name.into(), situation, number }, None)
+                (
+                    *class,
+                    Task::Steer {
+                        template: template.name.into(),
+                        situation,
+                        number,
+                        is_aloud: false,
+                    },
+                    None,
+                )
             }));
         }
         let mut played = BTreeMap::new();
@@ -81,6 +85,11 @@ impl Known {
     /// Returns the answers to the runs of a class that have been played.
     pub(super) fn answers(&self, class: Runs) -> impl Iterator<Item = &Answer> {
         self.tasks.iter().filter(move |it| it.0 == class).flat_map(|it| &it.2)
+    }
+
+    /// Returns the number of runs of a class in which a check has used up its budget.
+    pub(super) fn undecided(&self, class: Runs) -> usize {
+        self.answers(class).filter_map(Answer::judgement).filter(|it| it.is_undecided).count()
     }
 
     /// Returns the situations that have been tried, each with whether a run reached it.

@@ -30,6 +30,8 @@ pub enum Task {
         situation: usize,
         /// The number of the run.
         number: u64,
+        /// Whether a drawn run is reported after each decision, which takes longer than the run.
+        is_aloud: bool,
     },
     /// Searches small variations of the run, fewest changes first, for one that breaks a given guarantee.
     Vary {
@@ -93,16 +95,16 @@ pub enum Task {
 /// A player's result or progress report.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Answer {
-    /// The run breaks these guarantees, the earliest first.
-    Broken(Vec<String>),
+    /// The result of a run.
+    Played(Judgement),
     /// The result of a script.
     Steered {
         /// The run that the script has made.
         run: Run,
         /// Whether it has reached the situation.
         is_reached: bool,
-        /// The guarantees that it breaks.
-        broken: Vec<String>,
+        /// The result of the run.
+        judgement: Judgement,
     },
     /// The first failing run, if any, with the guarantees that it breaks; and the number of runs tried.
     Found(Option<(Run, Vec<String>)>, usize),
@@ -126,7 +128,31 @@ pub enum Answer {
     Died(String, Option<Run>),
 }
 
+/// The result of one run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Judgement {
+    /// The guarantees that the run breaks, the earliest first.
+    pub broken: Vec<String>,
+    /// Whether a check has used up its budget.
+    pub is_undecided: bool,
+    /// Whether the run was played with fewer requests, because it was too large for the nodes.
+    pub is_smaller: bool,
+}
+
 impl Answer {
+    /// Returns the answer for a run that breaks these guarantees.
+    pub fn breaking(broken: Vec<String>) -> Self {
+        Answer::Played(Judgement { broken, ..Judgement::default() })
+    }
+
+    /// Returns the result of its run, if it is about one.
+    pub fn judgement(&self) -> Option<&Judgement> {
+        match self {
+            Answer::Played(judgement) | Answer::Steered { judgement, .. } => Some(judgement),
+            _ => None,
+        }
+    }
+
     /// Returns whether this is a progress report rather than the final answer.
     pub(crate) fn is_progress(&self) -> bool {
         matches!(self, Answer::Trying(_) | Answer::Next(_))

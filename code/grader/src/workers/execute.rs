@@ -5,8 +5,8 @@ use crate::report::shown::Show;
 use crate::report::smallest::smallest;
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::solution::limits;
-use crate::trials::{Trials, drawn::ALOUD};
-use crate::verdict::earliest::{broken, names};
+use crate::trials::Trials;
+use crate::verdict::earliest::judgement;
 use crate::verdict::task::{Answer, Task};
 use distsys::node::ms;
 use distsys::scenarios::{GENERATED, Run, Scenario};
@@ -53,11 +53,11 @@ pub(crate) fn carry_out_within_limits(
 pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(Answer)) -> Answer {
     let done = match task {
         Task::Play { run, twice } => play(scenario, &run, twice),
-        Task::Steer { template, situation, number } if template == NO_PROJECT => {
-            play_method(scenario, situation, number & ALOUD > 0, on_progress)
+        Task::Steer { template, situation, is_aloud, .. } if template == NO_PROJECT => {
+            play_method(scenario, situation, is_aloud, on_progress)
         }
-        Task::Steer { template, situation, number } => {
-            steer(scenario, &template, situation, number, on_progress)
+        Task::Steer { template, situation, number, is_aloud } => {
+            steer(scenario, &template, situation, number, is_aloud, on_progress)
         }
         Task::Vary { run, most, judged } => {
             let searching = Searching { scenario, judged, is_aloud: true, on_progress };
@@ -96,7 +96,7 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
 }
 
 fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
-    let mut broken = broken(scenario, run)?;
+    let mut judgement = judgement(&run.verdict(scenario)?);
     let trace = || {
         let mut world = scenario.open(run)?;
         // A run that cannot be finished must be the same again, too.
@@ -104,9 +104,9 @@ fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
         Ok::<_, String>(world.trace())
     };
     if twice && trace()? != trace()? {
-        broken.insert(0, SAME_AGAIN.name.to_string());
+        judgement.broken.insert(0, SAME_AGAIN.name.to_string());
     }
-    Ok(Answer::Broken(broken))
+    Ok(Answer::Played(judgement))
 }
 
 fn steer(
@@ -114,24 +114,25 @@ fn steer(
     template: &str,
     situation: usize,
     number: u64,
+    is_aloud: bool,
     on_progress: &mut dyn FnMut(Answer),
 ) -> Result<Answer, String> {
     let trials = Trials::of(template);
     let situation = trials.all_situations().nth(situation).ok_or("there is no such situation")?;
     let on_run = &mut |run: &Run| on_progress(Answer::Trying(run.clone()));
     let (run, is_reached) = if situation.is_drawn() {
-        (trials.draw(scenario, situation, number, on_run)?, true)
+        (trials.draw(scenario, situation, number, is_aloud, on_run)?, true)
     } else {
         situation.steer(scenario, number, on_run)?
     };
     // Reporting a drawn run can take as long as playing it, so that is left to a second attempt after a death.
-    if !situation.is_drawn() || number & ALOUD > 0 || limits::is_large(scenario, &run) {
+    if !situation.is_drawn() || is_aloud || limits::is_large(scenario, &run) {
         on_run(&run);
     }
     let is_whole = (number + 1).is_multiple_of(WHOLE_RUNS);
     let verdict =
         if is_whole { run.verdict(scenario)? } else { run.verdict_once_settled(scenario)? };
-    Ok(Answer::Steered { run, is_reached, broken: names(&verdict) })
+    Ok(Answer::Steered { run, is_reached, judgement: judgement(&verdict) })
 }
 
 /// A task that lets a search look for a violation of the `judged` guarantees.
@@ -156,7 +157,7 @@ impl Searching<'_> {
             search = search.reporting(&mut report);
         }
         let Some(run) = look(&mut search)? else { return in_vain(search) };
-        let broken = broken(self.scenario, &run)?;
+        let broken = judgement(&run.verdict(self.scenario)?).broken;
         Ok(Answer::Found(Some((run, broken)), search.runs() as usize))
     }
 }

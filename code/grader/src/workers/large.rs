@@ -4,7 +4,6 @@
 //! loop looks the same from outside, but it also stops a small run, and is reported with that.
 
 use crate::solution::limits::is_large;
-use crate::verdict::known::SMALLER;
 use crate::verdict::task::{Answer, Task};
 use distsys::scenarios::{Run, Scenario, drawn};
 
@@ -20,10 +19,10 @@ pub(crate) fn answer(
     let mut answer = ask(task);
     while let Some(run) = fatal_run(task, &answer).and_then(|run| smaller(scenario, run)) {
         answer = match ask(&Task::Play { run: run.clone(), twice: false }) {
-            Answer::Broken(mut broken) => {
-                broken.push(SMALLER.to_owned());
+            Answer::Played(mut judgement) => {
+                judgement.is_smaller = true;
                 // The requests that a script needs may be among those that are left out.
-                Answer::Steered { run, is_reached: false, broken }
+                Answer::Steered { run, is_reached: false, judgement }
             }
             Answer::Died(how, _) => Answer::Died(how, Some(run)),
             other => other,
@@ -79,7 +78,7 @@ mod tests {
             let Task::Play { run, .. } = task else { panic!("{task:?}") };
             sizes.push(requests(&scenario, run));
             let dies = requests(&scenario, run) >= fatal;
-            if dies { Answer::Died("a loop?".into(), None) } else { Answer::Broken(Vec::new()) }
+            if dies { Answer::Died("a loop?".into(), None) } else { Answer::breaking(Vec::new()) }
         });
         (sizes, answer)
     }
@@ -88,7 +87,9 @@ mod tests {
     fn a_costly_run_is_played_smaller_and_says_so() {
         let (sizes, answer) = attempts(|it| Run::new(it, 0).with(drawn::BACKLOG, 1_030), 200);
         assert_eq!(sizes, [1_030, 257, 64]);
-        assert!(matches!(answer, Answer::Steered { broken, .. } if broken == [SMALLER]));
+        assert!(
+            matches!(answer, Answer::Steered { judgement, .. } if judgement.is_smaller && judgement.broken.is_empty())
+        );
         let (sizes, _) = attempts(|it| Run::new(it, 0).with("messages", 100), 200);
         assert_eq!(sizes, [300, 75]);
     }

@@ -6,7 +6,7 @@ use super::execute::carry_out_within_limits;
 use super::large;
 use super::player::share;
 use crate::solution::{guard, limits};
-use crate::trials::{Trials, drawn::ALOUD};
+use crate::trials::Trials;
 use crate::verdict::task::{Answer, Player, Task};
 use distsys::scenarios::{Run, Scenario};
 use std::env;
@@ -41,8 +41,8 @@ pub(crate) fn work(scenario: &Scenario) -> ExitCode {
         say(&match serde_json::from_str::<Task>(&line) {
             Ok(task) => match carry_out_within_limits(scenario, task, &say) {
                 // A steered run is large, and is read only if it fails.
-                Answer::Steered { is_reached, broken, .. } if broken.is_empty() => {
-                    Answer::Steered { run: Run::new(scenario, 0), is_reached, broken }
+                Answer::Steered { is_reached, judgement, .. } if judgement.broken.is_empty() => {
+                    Answer::Steered { run: Run::new(scenario, 0), is_reached, judgement }
                 }
                 answer => answer,
             },
@@ -119,11 +119,11 @@ pub(crate) fn confirmed(task: &Task, mut ask: impl FnMut(&Task) -> Answer) -> An
         {
             *reports_runs = true;
             answer = ask(&again);
-        } else if let (Task::Steer { template, situation, number }, Answer::Died(_, None)) =
+        } else if let (Task::Steer { template, situation, is_aloud, .. }, Answer::Died(_, None)) =
             (&mut again, &answer)
             && *situation >= Trials::of(template).situations.len()
         {
-            *number |= ALOUD;
+            *is_aloud = true;
             answer = ask(&again);
         }
     }
@@ -268,7 +268,7 @@ mod tests {
         let search = Task::Vary { run, most: 1, judged: Vec::new() };
         assert_eq!(confirmed(&search, |_| died.clone()), died);
         let only_the_search =
-            |it: &Task| if *it == search { died.clone() } else { Answer::Broken(Vec::new()) };
+            |it: &Task| if *it == search { died.clone() } else { Answer::breaking(Vec::new()) };
         assert!(matches!(confirmed(&search, only_the_search), Answer::Unfit(_)));
     }
 }

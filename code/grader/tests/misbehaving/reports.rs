@@ -142,7 +142,9 @@ fn differ(test: &str) -> bool {
 fn removed(_: &str) -> bool {
     let request = MapRequest::Set { key: 'a', value: None::<u64> };
     let store = scenario("store").and_then(|it| it.asked_for(vec![(0, names::A, request)]));
-    let report = store.and_then(|it| Run::new(&it, 0).report(&it).ok()).expect("it can be run");
+    let report = store
+        .and_then(|it| Some(Run::new(&it, 0).verdict(&it).ok()?.report(&it)))
+        .expect("it can be run");
     let said = &report.breaks("shared_map::convergence").expect("B never learns of it").explanation;
     said.contains("node A has a tombstone") && said.contains("never written")
 }

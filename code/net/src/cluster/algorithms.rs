@@ -102,7 +102,7 @@ pub fn transactions<N: Real<Implements = AtomicCommit>>(
     read: fn(&N, char) -> Option<u64>,
 ) -> Algorithm {
     let desk = move |me, nodes| TransactionProtocol::new(me, nodes, read);
-    Algorithm { commands: Commands::of_transactions(), ..algorithm(name, about, build, desk) }
+    Algorithm { commands: Commands::Transactions, ..algorithm(name, about, build, desk) }
 }
 
 /// Describes an algorithm whose nodes answer clients from their own copy of a map.

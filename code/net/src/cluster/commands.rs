@@ -14,22 +14,16 @@ const WRITES: [&str; 6] = ["put", "set", "write", "append", "cas", "txn"];
 pub enum Commands {
     /// `put`, `get`, `cas` and `txn`.
     Map,
+    /// `txn` and `get`, for two-phase commit.
+    Transactions,
     /// Those of a builder's state machine, which this text lists. The node checks them.
     Own(String),
 }
 
-/// The list of the commands of two-phase commit.
-const TRANSACTIONS: &str = "txn x 1 y 2, get x";
-
 impl Commands {
-    /// Returns the commands of two-phase commit. They have no variant of their own, because that would break a builder's `match`.
-    pub(super) fn of_transactions() -> Self {
-        Commands::Own(TRANSACTIONS.into())
-    }
-
     /// Returns whether operations are written as those of a map.
     fn has_keys(&self) -> bool {
-        *self == Commands::Map || *self == Commands::of_transactions()
+        matches!(self, Commands::Map | Commands::Transactions)
     }
 
     /// Parses a line of words or of JSON, and returns the operation's name and value.
@@ -39,7 +33,7 @@ impl Commands {
             (_, []) => Err("the command is empty".to_string()),
             (_, [first, ..]) if first.starts_with('{') => asked(line).map(|it| (it.f, it.value)),
             (Commands::Map, [name, values @ ..]) => on_map(name, values),
-            (_, [name, values @ ..]) if self.has_keys() => {
+            (Commands::Transactions, [name, values @ ..]) => {
                 on_map(name, values).map_err(|_| format!("write {self}"))
             }
             (Commands::Own(_), _) => own(line),
@@ -68,6 +62,7 @@ impl fmt::Display for Commands {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
             Commands::Map => write!(f, "put x 1, get x, cas x 1 2, at B get x")?,
+            Commands::Transactions => write!(f, "txn x 1 y 2, get x; at B COMMAND")?,
             Commands::Own(names) => write!(f, "{names}; at B COMMAND")?,
         }
         write!(f, ", kill A, restart A, cut A B, heal, status, quit")

@@ -53,7 +53,11 @@ const PROJECTS: &[(&str, Make, Make)] = &[
                 |it| it.observed.data.clone(),
             )
         },
-        |name| commit::two_phase(name, distsys::commit::TwoPhaseCommit::new),
+        |name| {
+            commit::two_phase_with_data(name, distsys::commit::TwoPhaseCommit::new, |it| {
+                it.data().clone()
+            })
+        },
     ),
     (
         "eventual-consistency",

@@ -21,7 +21,7 @@
 
 mod causal;
 mod cycle;
-pub(crate) mod order;
+mod order;
 pub mod registers;
 mod sequential;
 mod sessions;

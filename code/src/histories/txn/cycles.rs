@@ -1,39 +1,12 @@
-//! Search for cycles, the most serious ones first.
+//! Strongly connected components and shortest paths, from which `survey.rs` makes cycles.
 
-use super::edge::{Edge, Kind};
+use super::edge::Kind;
 use super::graph::{Graph, Link};
 use crate::basics::Value;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Maximum number of places or links that are tried as the beginning of a cycle.
-const TRIED: usize = 1_000;
-/// Number of edges after which no other beginning is tried, once a cycle is found.
-const LOOKED: u64 = 1 << 24;
 /// Marks a transaction outside all strongly connected components.
 pub(super) const NONE: u32 = u32::MAX;
-
-/// Returns a short cycle of the most serious kind. Cycles without real-time edges come before those with them. In both
-/// groups, cycles of write-write edges come first, then those with write-read edges, then those with one read-write
-/// edge, then those with several.
-pub(super) fn worst<K: Value + Ord, V: Value + Ord>(
-    graph: &Graph<K, V>,
-) -> Option<Vec<Edge<K, V>>> {
-    // Most histories have no cycle, and then one pass is enough.
-    View { graph, is_wanted: &|_| true, is_apart: false }.knots().first()?;
-    let found = [false, true].into_iter().find_map(|real_time| {
-        let time = move |link: &Link<K, V>| real_time && matches!(link.kind, Kind::RealTime);
-        let writes = move |it: &Link<K, V>| matches!(it.kind, Kind::WriteWrite(..)) || time(it);
-        let flow = move |it: &Link<K, V>| matches!(it.kind, Kind::WriteRead(..)) || writes(it);
-        let all = move |it: &Link<K, V>| matches!(it.kind, Kind::ReadWrite(..)) || flow(it);
-        let writes = View { graph, is_wanted: &writes, is_apart: false };
-        let flow = View { graph, is_wanted: &flow, is_apart: false };
-        let all = View { graph, is_wanted: &all, is_apart: false };
-        let found = writes.cycle().or_else(|| flow.cycle());
-        found.or_else(|| with_one_overwritten(&flow, &all)).or_else(|| all.cycle())
-    });
-    let links = of_one_key(graph, found?);
-    Some(links.into_iter().map(|link| graph.edge(link)).collect())
-}
 
 /// Replaces the edges of a cycle of two transactions with a read-write edge by edges of one key, if there are any,
 /// because they show a lost update. Returns all other cycles unchanged.
@@ -58,31 +31,6 @@ pub(super) fn of_one_key<K: Value + Ord, V: Value + Ord>(
     let there = by_key(*first);
     let back = by_key(*second).into_iter().find_map(|(key, back)| Some([*there.get(key)?, back]));
     back.map_or(links, |found| found.to_vec())
-}
-
-/// Returns a short cycle with exactly one read-write edge.
-fn with_one_overwritten<K: Value + Ord, V: Value + Ord>(
-    flow: &View<K, V>,
-    all: &View<K, V>,
-) -> Option<Vec<u32>> {
-    let graph = flow.graph;
-    let knot_of = all.knot_of();
-    let overwritten = graph.numbers().filter(|link| {
-        let link = graph.link(*link);
-        let [from, to] = [link.from, link.to].map(|node| knot_of[node as usize]);
-        matches!(link.kind, Kind::ReadWrite(..)) && from != NONE && from == to
-    });
-    let mut ways = Ways::through(flow);
-    let cycles = overwritten.take(TRIED).map_while(|link| {
-        let (from, to) = (graph.link(link).from, graph.link(link).to);
-        let is_in = |node: u32| knot_of[node as usize] == knot_of[from as usize];
-        ways.next(to, from, &is_in).map(|way| {
-            let mut cycle = way?;
-            cycle.insert(0, link);
-            Some(cycle)
-        })
-    });
-    cycles.flatten().min_by_key(Vec::len)
 }
 
 /// Selection of the edges. Each transaction is one place. If no two anti-dependencies may follow each other
@@ -166,19 +114,6 @@ impl<K: Value + Ord, V: Value + Ord> View<'_, '_, K, V> {
         }
         knot_of
     }
-
-    /// Returns a short cycle.
-    fn cycle(&self) -> Option<Vec<u32>> {
-        let mut knot = self.knots().into_iter().next()?;
-        knot.reverse();
-        let mut is_in = vec![false; self.len()];
-        knot.iter().for_each(|place| is_in[*place as usize] = true);
-        let mut ways = Ways::through(self);
-        let starts = knot.iter().take(TRIED);
-        let cycles =
-            starts.map_while(|&start| ways.next(start, start, &|place| is_in[place as usize]));
-        cycles.flatten().min_by_key(Vec::len)
-    }
 }
 
 /// Removes this place and all later ones from the stack, and returns them.
@@ -203,24 +138,12 @@ pub(super) struct Ways<'v, 'g, 'a, K, V> {
     searches: u32,
     /// Number of edges that all searches have looked at.
     pub(super) looked: u64,
-    has_found: bool,
 }
 
 impl<'v, 'g, 'a, K: Value + Ord, V: Value + Ord> Ways<'v, 'g, 'a, K, V> {
     pub(super) fn through(view: &'v View<'g, 'a, K, V>) -> Self {
         let reached = vec![Reached::default(); view.len()];
-        Ways { view, reached, searches: 0, looked: 0, has_found: false }
-    }
-
-    /// Returns the links on a shortest path of at least one link, or `Some(None)` if there is no path. Returns `None`
-    /// once the limit is reached.
-    fn next(
-        &mut self,
-        from: u32,
-        to: u32,
-        is_in: &dyn Fn(u32) -> bool,
-    ) -> Option<Option<Vec<u32>>> {
-        (!self.has_found || self.looked <= LOOKED).then(|| self.shortest(from, to, is_in, u64::MAX))
+        Ways { view, reached, searches: 0, looked: 0 }
     }
 
     /// Returns the links on a shortest path of at least one link. Gives up after looking at about `limit` edges.
@@ -245,7 +168,6 @@ impl<'v, 'g, 'a, K: Value + Ord, V: Value + Ord> Ways<'v, 'g, 'a, K, V> {
                 }
                 *reached = Reached { link, before: place, search: self.searches };
                 if target == to {
-                    self.has_found = true;
                     return Some(self.back(from, to));
                 }
                 open.push_back(target);

@@ -200,7 +200,6 @@ impl<K, V> Finding<K, V> {
             | Anomaly::Internal(seen)
             | Anomaly::Duplicate(seen) => seen.content.len(),
             Anomaly::Incompatible(one, other) => one.content.len() + other.content.len(),
-            Anomaly::NoOrder { .. } => usize::MAX,
         }
     }
 }

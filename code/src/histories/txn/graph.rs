@@ -5,8 +5,7 @@ use super::observed::{Observed, Read};
 use super::writes::Writes;
 use super::{Store, Transaction};
 use crate::basics::Value;
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Edges between the transactions that happened.
 pub(super) struct Graph<'a, K, V> {
@@ -141,29 +140,6 @@ impl<'a, K: Value + Ord, V: Value + Ord> Graph<'a, K, V> {
             Kind::RealTime => Kind::RealTime,
         };
         Edge { from: *from as usize, to: *to as usize, kind }
-    }
-
-    /// Returns the transactions that happened, ordered along the edges and otherwise as in the file. There must be no
-    /// cycle.
-    pub(super) fn order(&self) -> Vec<usize> {
-        let mut waits = vec![0u32; self.transactions.len()];
-        for link in &self.links {
-            waits[link.to as usize] += 1;
-        }
-        let free = self.happened.iter().filter(|index| waits[**index] == 0);
-        let mut free: BinaryHeap<Reverse<usize>> = free.map(|index| Reverse(*index)).collect();
-        let mut order = Vec::with_capacity(self.happened.len());
-        while let Some(Reverse(index)) = free.pop() {
-            order.push(index);
-            for &number in self.from(index as u32) {
-                let to = self.link(number).to as usize;
-                waits[to] -= 1;
-                if waits[to] == 0 {
-                    free.push(Reverse(to));
-                }
-            }
-        }
-        order
     }
 
     /// Adds the edges for lists, whose contents show the order of the writes.

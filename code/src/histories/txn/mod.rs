@@ -27,8 +27,10 @@
 //!
 //! Every order that is found is replayed against the transactions before it counts (`proof.rs`).
 //!
-//! [`check`] decides serializability and returns one anomaly. [`judge()`] also knows the weaker
-//! levels, which forbid fewer cycles, and reports every kind of anomaly that it finds (`survey.rs`).
+//! [`judge()`] reports every kind of anomaly that it finds (`survey.rs`), and [`check`] only the worst. `judge` also knows
+//! the weaker levels, which forbid fewer cycles. **Read committed** forbids those of write-write and write-read edges (G0
+//! and G1). **Snapshot isolation** also forbids those with read-write edges, unless two of these follow each other (Fekete
+//! and others 2005; Cerone and Gotsman 2018). It therefore allows write skew, but no lost update.
 //!
 //! Only strict serializability keeps the order of each client's transactions. `sessions.rs` finds
 //! out whether a history satisfies a weaker level only by breaking that order.
@@ -45,10 +47,8 @@ mod cycles;
 mod edge;
 mod finding;
 mod graph;
-mod isolation;
 mod judge;
 mod observed;
-mod orders;
 mod proof;
 mod search;
 mod sentences;
@@ -64,18 +64,16 @@ mod writes;
 
 pub use edge::{Edge, Kind};
 pub use finding::{Finding, Guarantee, Phenomenon};
-pub use isolation::{Isolated, Isolation, isolated};
 pub use judge::{Report, judge, judge_with};
 pub use proof::Proof;
 #[doc(hidden)]
 pub use sessions::reversal;
 #[cfg(feature = "runs")]
 pub use stamped::{anomaly, of_operations};
-pub use words::{explain, involved, name, steps};
+pub use words::{explain, involved, steps};
 
 use crate::basics::Value;
 use crate::history::linearizability::Exhausted;
-use search::Found;
 
 /// Kind of store that transactions use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -137,7 +135,7 @@ pub enum Serializability<K, V> {
     /// are left out.
     Serializable(Vec<usize>),
     /// Not serializable.
-    NotSerializable(Anomaly<K, V>),
+    NotSerializable(Box<Finding<K, V>>),
     /// Undecided, because the steps or the memory for a check ran out.
     NotDecided(Exhausted),
 }
@@ -162,26 +160,6 @@ pub enum Anomaly<K, V> {
     /// transaction disagree. If [`Seen::of`] is given, the second is no read but the appends of one
     /// transaction up to that value, which the first does not show in this order.
     Incompatible(Seen<K, V>, Seen<K, V>),
-    /// Every order of the writes leads to a cycle.
-    NoOrder {
-        /// Number of orders tried.
-        tried: u64,
-        /// Conflict in the first order.
-        clash: Clash<K>,
-    },
-}
-
-/// Write that would have to come between another write and a read that saw that other write.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Clash<K> {
-    /// The key of the read and both writes.
-    pub key: K,
-    /// Index in the history of the transaction whose write was read.
-    pub writer: usize,
-    /// Index of the transaction that read it.
-    pub reader: usize,
-    /// Index of the transaction whose write would have to come between them.
-    pub other: usize,
 }
 
 /// Read by a transaction.
@@ -224,36 +202,16 @@ pub fn check<K: Value + Ord, V: Value + Ord>(
     transactions: &[Transaction<K, V>],
     steps: u64,
 ) -> Result<Serializability<K, V>, Ambiguous<K, V>> {
-    let writes = writes::Writes::of(transactions)?;
-    let seen = observed::Observed::of(store, transactions, &writes, false);
-    if let Some(first) = seen.findings.0.first() {
-        return Ok(Serializability::NotSerializable(first.example.clone()));
-    }
-    let is_timed = level == Level::StrictSerializable;
-    let guarantee = if is_timed { Guarantee::StrictSerializable } else { Guarantee::Serializable };
-    let replay = |order: &[usize]| {
-        let proof = Proof { guarantee, commits: order.to_vec(), snapshots: Vec::new() };
-        proof.replay(store, transactions)
+    let guarantee = match level {
+        Level::Serializable => Guarantee::Serializable,
+        Level::StrictSerializable => Guarantee::StrictSerializable,
     };
-    let mut in_turn = seen.happened.clone();
-    in_turn.sort_by_key(|&index| transactions[index].invoked);
-    if replay(&in_turn).is_ok() {
-        return Ok(Serializability::Serializable(in_turn));
-    }
-    let mut graph = graph::Graph::of(store, transactions, &seen, &writes);
-    if is_timed {
-        graph.add_real_time();
-    }
-    let verdict = match cycles::worst(&graph) {
-        Some(cycle) => Serializability::NotSerializable(Anomaly::Cycle(cycle)),
-        None if graph.is_full => Serializability::NotDecided(Exhausted::Bytes),
-        None => match search::search(store, &graph, &seen, (guarantee, is_timed), steps) {
-            Found::Order(proof) => Serializability::Serializable(proof.commits),
-            _ => orders::search(&graph, &seen, steps, |order| replay(order).is_ok()),
-        },
-    };
-    if let Serializability::Serializable(order) = &verdict {
-        replay(order).unwrap_or_else(|reason| panic!("internal error of the checker: {reason}"));
-    }
-    Ok(verdict)
+    Ok(match judge(store, guarantee, transactions, steps)? {
+        Report::Holds(proof) => Serializability::Serializable(proof.commits),
+        Report::Broken { mut findings, .. } => {
+            Serializability::NotSerializable(Box::new(findings.swap_remove(0)))
+        }
+        Report::NotDecided(lack) => Serializability::NotDecided(lack),
+        Report::InternalError(reason) => panic!("internal error of the checker: {reason}"),
+    })
 }

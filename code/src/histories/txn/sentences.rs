@@ -1,6 +1,6 @@
 //! Sentences about single reads and edges.
 
-use super::{Anomaly, Clash, Edge, Kind, Seen, Store};
+use super::{Anomaly, Edge, Kind, Seen, Store};
 use crate::basics::Value;
 
 /// Maximum number of values that are shown of a list.
@@ -36,16 +36,6 @@ impl Wording<'_> {
                 vec![self.read(seen), but]
             }
             Anomaly::Incompatible(one, other) => self.incompatible(one, other),
-            Anomaly::NoOrder { tried: 1, clash } => {
-                let known = "The order that the reads require already has a cycle.".to_string();
-                vec![known, self.clash(clash)]
-            }
-            Anomaly::NoOrder { tried, clash } => vec![
-                format!(
-                    "Each of the {tried} ways to order the writes that the reads leave open leads to a cycle."
-                ),
-                format!("In the first, {}", self.clash(clash)),
-            ],
         }
     }
 
@@ -98,14 +88,6 @@ impl Wording<'_> {
             "{from} wrote to {}, too: either before {to}, so that its read is not needed for the cycle, or it lost {to}'s update.",
             named(key)
         ))
-    }
-
-    fn clash<K: Value>(&self, Clash { key, writer, reader, other }: &Clash<K>) -> String {
-        let [writer, reader, other] = [writer, reader, other].map(|index| (self.call)(*index));
-        format!(
-            "{other} would have to write {} after {writer} and before {reader}, which read what {writer} wrote there.",
-            named(key)
-        )
     }
 
     pub(super) fn edge<K: Value, V: Value>(

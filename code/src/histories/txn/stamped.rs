@@ -1,6 +1,6 @@
 //! Conversion of transactions with timestamps for the checker, which ignores the timestamps.
 
-use super::{Action, Level, Outcome, Serializability, Store, Transaction, check, name};
+use super::{Action, Level, Outcome, Serializability, Store, Transaction, check};
 use crate::history::Operation;
 use contract::service::{Key, Tx, TxResult};
 
@@ -28,22 +28,19 @@ fn of_operation(it: &Operation<Tx, TxResult>) -> Transaction<Key, u64> {
 /// Checks a history of transactions for strict serializability. Returns the name of the anomaly,
 /// and the reasons, one sentence per line; `None` if the history is strictly serializable. A
 /// history that is ambiguous or not decided counts as an anomaly.
-pub fn anomaly(
-    operations: &[Operation<Tx, TxResult>],
-    steps: u64,
-) -> Option<(&'static str, String)> {
+pub fn anomaly(operations: &[Operation<Tx, TxResult>], steps: u64) -> Option<(String, String)> {
     let transactions = of_operations(operations);
     match check(Store::Registers, Level::StrictSerializable, &transactions, steps) {
         Ok(Serializability::Serializable(_)) => None,
         Ok(verdict) => {
             let what = match &verdict {
-                Serializability::NotSerializable(anomaly) => name::<Key, u64>(anomaly),
-                _ => "not decided",
+                Serializability::NotSerializable(finding) => finding.title(),
+                _ => "not decided".to_owned(),
             };
             let call = |index: usize| format!("T{}", index + 1);
             let text = super::explain(Store::Registers, "strictly serializable", &verdict, call);
             Some((what, text))
         }
-        Err(ambiguous) => Some(("ambiguous", format!("{ambiguous:?}"))),
+        Err(ambiguous) => Some(("ambiguous".to_owned(), format!("{ambiguous:?}"))),
     }
 }

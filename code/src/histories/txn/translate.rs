@@ -1,9 +1,7 @@
 //! Conversion of keys and values: the checker is faster with numbers, and people want to read the
 //! names in the file.
 
-use super::{
-    Action, Ambiguous, Anomaly, Clash, Edge, Finding, Kind, Seen, Serializability, Transaction,
-};
+use super::{Action, Ambiguous, Anomaly, Edge, Finding, Kind, Seen, Transaction};
 
 impl<T> Transaction<T, T> {
     /// Returns the transaction with converted keys and values.
@@ -18,19 +16,6 @@ impl<T> Transaction<T, T> {
             outcome,
             invoked,
             returned,
-        }
-    }
-}
-
-impl<T> Serializability<T, T> {
-    /// Returns the verdict with converted keys and values.
-    pub fn translate<U>(&self, to: &impl Fn(&T) -> U) -> Serializability<U, U> {
-        match self {
-            Serializability::Serializable(order) => Serializability::Serializable(order.clone()),
-            Serializability::NotSerializable(anomaly) => {
-                Serializability::NotSerializable(translated(anomaly, to))
-            }
-            Serializability::NotDecided(lack) => Serializability::NotDecided(*lack),
         }
     }
 }
@@ -63,10 +48,6 @@ fn translated<T, U>(anomaly: &Anomaly<T, T>, to: &impl Fn(&T) -> U) -> Anomaly<U
         Anomaly::Internal(it) => Anomaly::Internal(seen(it)),
         Anomaly::Duplicate(it) => Anomaly::Duplicate(seen(it)),
         Anomaly::Incompatible(one, other) => Anomaly::Incompatible(seen(one), seen(other)),
-        Anomaly::NoOrder { tried, clash: Clash { key, writer, reader, other } } => {
-            let (writer, reader, other) = (*writer, *reader, *other);
-            Anomaly::NoOrder { tried: *tried, clash: Clash { key: to(key), writer, reader, other } }
-        }
     }
 }
 

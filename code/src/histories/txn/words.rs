@@ -6,46 +6,6 @@ use super::{Anomaly, Finding, Phenomenon, Seen, Serializability, Store};
 use crate::basics::Value;
 use crate::consistency::CycleStep;
 
-/// Returns the name of an anomaly in the literature, with Adya's short name if there is one. G2
-/// stands for any cycle with several read-write edges; [`Finding::title`] tells these apart.
-pub fn name<K: Value, V: Value>(anomaly: &Anomaly<K, V>) -> &'static str {
-    match anomaly {
-        Anomaly::Cycle(edges) => of_cycle(edges),
-        Anomaly::AbortedRead(_) => "aborted read (G1a)",
-        Anomaly::IntermediateRead(_) => "intermediate read (G1b)",
-        Anomaly::Unwritten(_) => "a read of what nobody wrote",
-        Anomaly::Internal(Seen { of: Some(_), .. }) => "a read of what it wrote itself, but later",
-        Anomaly::Internal(_) => "a transaction that does not see its own writes",
-        Anomaly::Duplicate(_) => "a write that took effect twice",
-        Anomaly::Incompatible(one, other) if one.reader == other.reader && one.of.is_none() => {
-            "a transaction whose reads disagree"
-        }
-        Anomaly::Incompatible(..) => "incompatible orders",
-        Anomaly::NoOrder { .. } => "no order of the writes fits",
-    }
-}
-
-fn of_cycle<K: Value, V: Value>(edges: &[Edge<K, V>]) -> &'static str {
-    let count = |is: fn(&Kind<K, V>) -> bool| edges.iter().filter(|edge| is(&edge.kind)).count();
-    let overwritten = count(|kind| matches!(kind, Kind::ReadWrite(..)));
-    let read = count(|kind| matches!(kind, Kind::WriteRead(..)));
-    let timed = count(|kind| matches!(kind, Kind::RealTime)) > 0;
-    match (overwritten, read, timed) {
-        (0, 0, false) => "dirty write (G0)",
-        (0, 0, true) => "writes against real time (G0-realtime)",
-        (0, _, false) => "circular information flow (G1c)",
-        (0, _, true) => "a read from the future (G1c-realtime)",
-        // For registers, the order of the two writes may not be known; either order makes it
-        // G-single.
-        (1 | 2, 0, false) if is_lost_update(edges) => "lost update (G-single)",
-        (1, _, false) => "read skew (G-single)",
-        (1, _, true) => "stale read (G-single-realtime)",
-        (2, 0, false) if edges.len() == 2 => "write skew (G2)",
-        (_, _, false) => "anti-dependency cycle (G2)",
-        (_, _, true) => "anti-dependency cycle against real time (G2-realtime)",
-    }
-}
-
 /// Returns the indices of the transactions in an anomaly, each once.
 pub fn involved<K, V>(anomaly: &Anomaly<K, V>) -> Vec<usize> {
     let of = |seen: &Seen<K, V>| {
@@ -60,20 +20,10 @@ pub fn involved<K, V>(anomaly: &Anomaly<K, V>) -> Vec<usize> {
         | Anomaly::Internal(seen)
         | Anomaly::Duplicate(seen) => of(seen),
         Anomaly::Incompatible(one, other) => [of(one), of(other)].concat(),
-        Anomaly::NoOrder { clash, .. } => vec![clash.writer, clash.reader, clash.other],
     };
     involved.sort_unstable();
     involved.dedup();
     involved
-}
-
-/// Returns whether both edges of a cycle of two transactions lead to writes of the same key.
-fn is_lost_update<K: Value, V: Value>(edges: &[Edge<K, V>]) -> bool {
-    let key = |edge: &Edge<K, V>| match &edge.kind {
-        Kind::ReadWrite(key, _) | Kind::WriteWrite(key, ..) => Some(key.clone()),
-        Kind::WriteRead(..) | Kind::RealTime => None,
-    };
-    matches!(edges, [first, second] if key(first).is_some() && key(first) == key(second))
 }
 
 /// Returns the verdict as text: the result in the first line, then the reasons, one sentence per
@@ -94,11 +44,10 @@ pub fn explain<K: Value, V: Value>(
             }
             text
         }
-        Serializability::NotSerializable(anomaly) => {
-            let wording = Wording { store, call: &call };
-            let sentences = wording.sentences(anomaly);
+        Serializability::NotSerializable(finding) => {
+            let sentences = finding.sentences(store, call);
             let lines: String = sentences.iter().map(|line| format!("  {line}\n")).collect();
-            format!("not {guarantee}: {}\n{lines}", name(anomaly))
+            format!("not {guarantee}: {}\n{lines}", finding.title())
         }
         Serializability::NotDecided(lack) => lack.explain(""),
     }

@@ -127,7 +127,7 @@ pub fn gossip_to<const FAN_OUT: usize>() -> Vec<Property<BestEffortBroadcast<Wor
     let mut guarantees = gossip();
     for guarantee in &mut guarantees {
         if guarantee.promise.name == "gossip::relay" {
-            guarantee.check = |trace| gossip::relay_to(trace, FAN_OUT);
+            guarantee.check = |trace| gossip::relay_to(trace, FAN_OUT).into();
         }
     }
     guarantees

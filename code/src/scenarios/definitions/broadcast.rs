@@ -6,7 +6,6 @@ use crate::{Definition, Premise};
 use contract::service::{
     BestEffortBroadcast, CausalBroadcast, FifoBroadcast, FifoTotalOrderBroadcast, ReliableBroadcast,
 };
-use std::sync::Arc;
 
 pub(crate) fn of_words<S: WordBroadcast>(name: &'static str, title: &'static str) -> Definition<S> {
     Definition::new(name, title)
@@ -27,7 +26,7 @@ pub fn eager_reliable_broadcast() -> Definition<ReliableBroadcast<Word>> {
 
 /// Gossip with this fan-out.
 pub fn gossip(fan_out: usize) -> Definition<BestEffortBroadcast<Word>> {
-    let relay = Arc::new(move |trace: &_| properties::gossip::relay_to(trace, fan_out));
+    let relay = move |trace: &_| properties::gossip::relay_to(trace, fan_out);
     of_words("gossip", "Gossip").owing(guarantees::gossip()).checking("gossip::relay", relay)
 }
 

@@ -37,7 +37,13 @@ pub(crate) fn of_text(
     for it in &mut definition.obligations {
         if FOLLOW_CHARACTERS.contains(&it.guarantee.name) {
             let check = Arc::clone(&it.check);
-            it.check = Arc::new(move |trace| repeats_a_character(trace).or_else(|_| check(trace)));
+            it.check = Arc::new(move |trace| {
+                if repeats_a_character(trace).is_ok() {
+                    crate::Outcome::Holds
+                } else {
+                    check(trace)
+                }
+            });
         }
     }
     definition

@@ -4,7 +4,6 @@ use crate::{Definition, Premise, drawn, spanner, transactions};
 use algorithms::clock::ReadClock;
 use contract::layer::{Reading, Service};
 use contract::service::Transactions;
-use std::sync::Arc;
 
 const ENDS_WITHOUT_CRASH: [&str; 1] = ["registers::termination_without_crash"];
 
@@ -20,7 +19,7 @@ pub fn true_time<S: Service<Request = ReadClock, Indication = Reading>>() -> Def
 pub fn commit_wait() -> Definition<Transactions> {
     Definition::new("commit-wait", "Commit wait, and snapshots")
         .owing(transactions::committing_guarantees())
-        .checking("transactions::as_requested", Arc::new(transactions::as_requested_of_owners))
+        .checking("transactions::as_requested", transactions::as_requested_of_owners)
         .of_the_course(transactions::strict_guarantees())
         .given(Premise::NoCrash, &ENDS_WITHOUT_CRASH)
         .drawing(drawn::updates_and_snapshots)

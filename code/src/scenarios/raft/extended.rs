@@ -137,7 +137,7 @@ pub fn store_guarantees() -> Vec<Property<Registers<u64>>> {
             "a node keeps only the last committed entries in its log"
         ),
         Property {
-            check: |trace| registers::termination(&one_client_each(trace)),
+            check: |trace| registers::termination(&one_client_each(trace)).into(),
             ..property!(Liveness, registers::termination, ends)
         },
     ]

@@ -20,7 +20,7 @@ const FLOOD: usize = 60_000;
 /// let fifo = links::scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
 /// for seed in 0..5 {
 ///     let run = drawn_run(&fifo, seed).unwrap();
-///     assert_eq!(run.permanently_broken(&fifo), Ok(vec![]));
+///     assert_eq!(run.verdict(&fifo).unwrap().blamed(), None);
 /// }
 /// ```
 pub fn drawn_run(scenario: &Scenario, seed: u64) -> Result<Run, String> {

@@ -263,9 +263,9 @@ impl<'a> Guided<'a> {
         let is_suspect = catch_unwind(AssertUnwindSafe(|| {
             let is_over = to_the_end && run.finish(world).is_ok();
             world
-                .verdicts(is_over)
+                .outcomes(is_over)
                 .iter()
-                .any(|(it, broken)| broken.is_some() && is_wanted(it.name))
+                .any(|(it, outcome)| outcome.is_broken() && is_wanted(it.name))
         }));
         self.spent.all += (1 + world.moves().len() - before) as u64;
         self.tried.add(world);

@@ -110,7 +110,7 @@ pub enum Find {
 type Draw<'a> = &'a dyn Fn(&mut dyn FnMut(&dyn Fn() -> Run)) -> Result<Run, String>;
 
 /// A search for a run that goes wrong: one that breaks a guarantee whose premise it meets, or in which a node panics. The
-/// same seed gives the same runs. [`smallest`](crate::smallest()) shrinks what it finds.
+/// same seed gives the same runs. [`shrink`](crate::shrink) shrinks what it finds.
 ///
 /// ```
 /// use distsys::scenarios::links;

@@ -288,9 +288,9 @@ impl<'a> Rounds<'a> {
     fn judge(&mut self, mut branch: Branch) -> Result<Option<Run>, String> {
         let Some(world) = self.world.as_deref_mut() else { return Ok(None) };
         simulator(world)?.trace = branch.execution.world.trace.take();
-        let mut broken = world.verdicts(false);
-        broken.retain(|(it, violation)| {
-            violation.is_some() && self.wanted.as_ref().is_none_or(|all| all.contains(&it.name))
+        let mut broken = world.outcomes(false);
+        broken.retain(|(it, outcome)| {
+            outcome.is_broken() && self.wanted.as_ref().is_none_or(|all| all.contains(&it.name))
         });
         if broken.is_empty() && !branch.execution.has_failed {
             return Ok(None);

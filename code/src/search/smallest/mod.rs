@@ -12,7 +12,7 @@ mod simplify;
 mod trials;
 mod whole;
 
-use scenarios::{AnyWorld, Report, Run, RunVerdict, Scenario};
+use scenarios::{AnyWorld, Run, RunVerdict, Scenario};
 use trials::Trials;
 
 /// Result of shrinking a run.
@@ -28,23 +28,8 @@ pub struct Smallest {
     pub cut_off: bool,
 }
 
-/// Shrinks a run that breaks the guarantee with this name, and returns the smallest run found with
-/// its report.
-///
-/// Every event in the result is either calm or decided by the script, so nothing depends on the
-/// seed. No single request, decision or node can be left out, unless the run would get longer than
-/// the first one or the search was cut off. If the first run was within the model of the scenario,
-/// so is the smallest, and likewise for the premise of the guarantee.
-#[expect(clippy::disallowed_methods, reason = "it is released with this report")]
-pub fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<(Run, Report), String> {
-    let Smallest { run, .. } = shrink(scenario, run, guarantee)?;
-    let report = run.report(scenario)?;
-    Ok((run, report))
-}
-
 /// Shrinks the run of a verdict, and returns the verdict on the smallest run found, which blames the same guarantee. Returns
 /// `None` if the verdict blames none, or if every smaller run keeps it.
-#[doc(hidden)]
 pub fn smaller_verdict(
     scenario: &Scenario,
     verdict: &RunVerdict,
@@ -66,7 +51,12 @@ pub fn smaller_verdict(
     Ok(None)
 }
 
-/// Like [`smallest`], but returns the cost of the search instead of a report.
+/// Shrinks a run that breaks the guarantee with this name, and returns the smallest run found.
+///
+/// Every event in the result is either calm or decided by the script, so nothing depends on the
+/// seed. No single request, decision or node can be left out, unless the run would get longer than
+/// the first one or the search was cut off. If the first run was within the model of the scenario,
+/// so is the smallest, and likewise for the premise of the guarantee.
 ///
 /// The result is deterministic. Fails if the run does not fit the scenario, or keeps the guarantee.
 pub fn shrink(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Smallest, String> {

@@ -9,7 +9,7 @@ use contract::model::{Links, Nodes};
 use contract::node::{MILLIS, NodeId, Time};
 pub use places::crash_points;
 use places::{Arrival, gaps_after, sent};
-use scenarios::{Report, Run, Scenario};
+use scenarios::{Run, Scenario};
 use simulator::event::{EventId, PacketId};
 use simulator::fault::Fault;
 use simulator::script::Fate;
@@ -148,9 +148,9 @@ impl Systematic {
         needed: usize,
     ) -> Result<Expanded, String> {
         let nodes = scenario.parameters(&parent.run.parameters)?.nodes();
-        let (run, report) = settled(scenario, &parent.run, nodes)?;
+        let (run, trace, is_finished) = settled(scenario, &parent.run, nodes)?;
         let parent = &Variation { run, ..parent.clone() };
-        let mut expanded = Expanded { runs: VecDeque::new(), cut_off: report.error.is_some() };
+        let mut expanded = Expanded { runs: VecDeque::new(), cut_off: !is_finished };
         if expanded.cut_off {
             return Ok(expanded);
         }
@@ -158,18 +158,18 @@ impl Systematic {
         let is_new = |onset: usize| parent.onset.is_none_or(|last| onset > last);
         let decided = &parent.run.script;
         let mut changes: Vec<(usize, RunChange)> = Vec::new();
-        let sent = sent(&report.trace, |id| !decided.fates.contains_key(&id));
+        let sent = sent(&trace, |id| !decided.fates.contains_key(&id));
         let sent = sent.filter(|(index, _)| is_new(*index) && (self.delays || self.losses));
         for (i, (index, id)) in sent.enumerate() {
             if i == MOST_PACKETS || changes.len() > needed {
                 expanded.cut_off = true;
                 break;
             }
-            let (of_packet, cut_off) = self.of_packet(scenario, &parent.run, &report.trace, id)?;
+            let (of_packet, cut_off) = self.of_packet(scenario, &parent.run, &trace, id)?;
             expanded.cut_off |= cut_off;
             changes.extend(of_packet.into_iter().map(|fate| (index, RunChange::Packet(id, fate))));
         }
-        for (index, event, node, done) in crash_points(&report.trace, &parent.run.plan(nodes)) {
+        for (index, event, node, done) in crash_points(&trace, &parent.run.plan(nodes)) {
             if is_new(index) && !decided.crashes.contains_key(&event) {
                 let crash = |&back| (index, RunChange::Crash(node, event.clone(), done, back));
                 changes.extend(self.crashes.iter().map(crash));
@@ -177,7 +177,7 @@ impl Systematic {
         }
         changes.sort_by_key(|(onset, _)| *onset);
         for (onset, change) in changes {
-            let at = report.trace.records[onset].at;
+            let at = trace.records[onset].at;
             expanded.runs.push_back(parent.with(change, onset, at, nodes));
         }
         Ok(expanded)
@@ -219,18 +219,16 @@ impl Systematic {
     }
 }
 
-/// Returns the run with its report. Faults aimed at a leader are replaced by those that they
-/// became. Only then does every recovery have a name, and further changes do not move the faults to
-/// other nodes.
-#[expect(clippy::disallowed_methods, reason = "the inner loop of a search")]
-fn settled(scenario: &Scenario, run: &Run, nodes: u32) -> Result<(Run, Report), String> {
-    let (plan, report) = (run.plan(nodes), run.report(scenario)?);
-    if !plan.iter().any(|(_, fault)| matches!(fault, Fault::AtLeader(..))) {
-        return Ok((run.clone(), report));
+/// Returns the run with its trace, and whether it could be finished. Faults aimed at a leader are replaced by those that
+/// they became. Only then does every recovery have a name, and further changes do not move the faults to other nodes.
+fn settled(scenario: &Scenario, run: &Run, nodes: u32) -> Result<(Run, Trace<Text>, bool), String> {
+    let (plan, mut run) = (run.plan(nodes), run.clone());
+    if plan.iter().any(|(_, fault)| matches!(fault, Fault::AtLeader(..))) {
+        run.script = run.script.settled(&run.played_trace(scenario)?, plan);
     }
-    let run = run.clone().with_script(run.script.settled(&report.trace, plan));
-    let report = run.report(scenario)?;
-    Ok((run, report))
+    let mut world = scenario.open(&run)?;
+    let is_finished = run.finish(&mut *world).is_ok();
+    Ok((run, world.trace(), is_finished))
 }
 
 /// Runs with one more change.

@@ -11,6 +11,7 @@ use distsys::sim::clock::{EPOCH, LocalClock};
 use distsys::sim::{Fault, FaultMenu, Network, Trace, What, World};
 use distsys::spec::clock_sync;
 use distsys::stack::Stack;
+use tests::strict::Strict;
 use tests::{effort, golden};
 
 type Node = Stack<Discipline, Ntp>;
@@ -117,7 +118,7 @@ fn the_clock_keeps_its_guarantees_where_nodes_come_and_go_and_clocks_are_set_by_
     let faults: FaultMenu = menu.parse().unwrap();
     let run = Run::new(&scenario, 0).with("nodes", 4).with_faults(faults);
     for seed in 0..effort::share_of(100) {
-        let report = run.with_seed(seed).report(&scenario).unwrap();
+        let report = run.with_seed(seed).strict_report(&scenario).unwrap();
         assert!(report.promised && report.error.is_none());
         assert_eq!(report.broken(), None, "seed {seed}");
     }
@@ -130,7 +131,7 @@ fn the_clock_keeps_its_guarantees_in_every_small_change_of_a_calm_run() {
     for scene in scenario.scenes() {
         for next in Systematic::of(&scenario, 2).at_most(1_000).of_run(&scenario, &scene) {
             let run = next.unwrap().run;
-            assert_eq!(run.broken(&scenario).unwrap(), Vec::<&str>::new(), "{run:?}");
+            assert_eq!(run.strictly_broken(&scenario).unwrap(), Vec::<&str>::new(), "{run:?}");
             number += 1;
         }
     }

@@ -12,6 +12,7 @@ use simulator::{
     Delay, EventId, Fate, Fault, FaultMenu, Forgery, Move, Network, PacketId, Rate, Script,
     Synchrony, World,
 };
+use tests::strict::Strict;
 use toys::{Chatter, Do, Puppet};
 
 fn fifo() -> Scenario {
@@ -34,7 +35,7 @@ fn a_long_run_goes_on_for_as_long_as_something_is_delivered() {
         Run::new(&fifo, 1).with("messages", 60).with_faults(lossy(90)),
         Run::new(&fifo, 1).with("rounds", 200),
     ] {
-        let report = run.report(&fifo).unwrap();
+        let report = run.strict_report(&fifo).unwrap();
         assert!(report.broken().is_none(), "{:?}", report.broken());
         let requests = fifo.open(&run).unwrap().requests() as usize;
         let delivered = report.trace.to_string().matches(" deliver ").count();
@@ -49,7 +50,7 @@ fn a_run_that_never_stops_delivering_is_cut_off_at_its_bound() {
         vec![Chatter::new(2, u32::MAX).over(Fifo::new(2)).over(Retransmit::new(2)); 2]
     };
     let scenario = Scenario::new("chat", "Chat", TWO, Vec::new, build, workload);
-    let report = Run::new(&scenario, 1).report(&scenario).unwrap();
+    let report = Run::new(&scenario, 1).strict_report(&scenario).unwrap();
     assert_eq!(report.error, None);
     let late = report.bound - report.went_on;
     assert!(late < SECONDS, "it ends {late} ns before its bound, {}", report.bound);
@@ -63,7 +64,7 @@ fn a_run_waits_for_a_packet_that_a_script_lets_come_late() {
     for fate in [Fate::After(vec![100 * SECONDS]), Fate::At(vec![100 * SECONDS])] {
         let packet = PacketId { from: A, to: B, ordinal: 1, copy: 0 };
         let script = Script { fates: [(packet, fate)].into(), ..Script::default() };
-        let report = Run::new(&scenario, 1).with_script(script).report(&scenario).unwrap();
+        let report = Run::new(&scenario, 1).with_script(script).strict_report(&scenario).unwrap();
         assert!(report.trace.to_string().contains("deliver Said(7)"));
     }
 }
@@ -76,7 +77,7 @@ fn nothing_is_promised_where_no_algorithm_could_keep_it() {
     let fifo = fifo();
     let cut = || Fault::Cut(vec![A], vec![B]);
     let heal = || Fault::Heal(vec![A], vec![B]);
-    let promised = |run: Run| run.report(&fifo).unwrap().promised;
+    let promised = |run: Run| run.strict_report(&fifo).unwrap().promised;
     assert!(promised(Run::new(&fifo, 1).with_script(faults(vec![(0, cut()), (9, heal())]))));
     assert!(!promised(Run::new(&fifo, 1).with_script(faults(vec![(0, cut())]))));
     assert!(!promised(
@@ -90,7 +91,7 @@ fn nothing_is_promised_where_no_algorithm_could_keep_it() {
 fn a_node_that_stays_paused_is_owed_nothing() {
     let fifo = fifo();
     let run = Run::new(&fifo, 1).with_script(faults(vec![(0, Fault::Pause(B))]));
-    assert!(run.report(&fifo).unwrap().broken().is_none());
+    assert!(run.strict_report(&fifo).unwrap().broken().is_none());
 }
 
 #[test]
@@ -188,7 +189,7 @@ fn menus_that_make_no_sense_are_refused_in_words() {
 }
 
 fn assert_refused(scenario: &Scenario, run: &Run, says: &str) {
-    let refused = run.report(scenario).err().unwrap_or_else(|| panic!("accepted: {run:?}"));
+    let refused = run.strict_report(scenario).err().unwrap_or_else(|| panic!("accepted: {run:?}"));
     assert!(refused.contains(says), "{refused:?} does not say {says:?}");
 }
 
@@ -260,5 +261,5 @@ fn what_nobody_can_tamper_with_is_refused_wherever_tampering_is_asked_for() {
         assert_refused(&fifo, &run, "cannot be tampered with");
     }
     let spoofed = Run::new(&fifo, 0).with_faults("spoof=1% replay=1%".parse().unwrap());
-    assert!(spoofed.report(&fifo).is_ok());
+    assert!(spoofed.strict_report(&fifo).is_ok());
 }

@@ -33,7 +33,7 @@ fn all(systematic: &Systematic, scenario: &Scenario) -> Vec<Variation> {
 
 /// Returns the numbers that B says in a run: 1 or 2 for each packet that arrives.
 fn said(scenario: &Scenario, run: &Run) -> String {
-    let trace = run.report(scenario).unwrap().trace;
+    let trace = run.played_trace(scenario).unwrap();
     let told = trace.records.iter().filter_map(|record| match &record.what {
         What::Deliver { indication } => {
             Some(indication.replace(['S', 'a', 'i', 'd', '(', ')'], ""))
@@ -133,11 +133,11 @@ fn a_crash_can_come_within_a_recovery() {
     let durable = scenarios.iter().find(|s| s.name == "fifo-link-at-least-once").unwrap();
     let plan = vec![(20 * MILLIS, Fault::Crash(B)), (40 * MILLIS, Fault::Recover(B))];
     let run = Run::new(durable, 0).with("messages", 1).with_script(faults(plan.clone()));
-    let points = crash_points(&run.report(durable).unwrap().trace, &plan);
+    let points = crash_points(&run.played_trace(durable).unwrap(), &plan);
     let within = points.iter().filter(|(_, event, ..)| *event == EventId::Fault(1)).count();
     assert!(within >= 3, "a recovery stores, sets a timer and sends: {within}");
     let crashes = [(EventId::Fault(1), 1)].into();
     let run = run.with_script(Script { crashes, ..faults(plan) });
-    let trace = run.report(durable).unwrap().trace.to_string();
+    let trace = run.played_trace(durable).unwrap().to_string();
     assert!(trace.contains("B crash after 1 effects"), "{trace}");
 }

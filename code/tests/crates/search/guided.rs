@@ -6,12 +6,13 @@ use contract::layer::names::{A, B, C};
 use contract::layer::{MILLIS, SECONDS, Time};
 use properties::{Kind, Violation};
 use scenarios::{Check, Guarantee, Parameter, Parameters, Run, Scenario};
-use search::{Guided, smallest};
+use search::Guided;
 use simulator::erased::ServiceTerms;
 use simulator::trace::Undone;
 use simulator::{Record, What};
 use std::sync::Arc;
 use support::sample;
+use tests::strict::smallest;
 use toys::puppet::Strings;
 use toys::{Do, Puppet};
 
@@ -26,9 +27,12 @@ const LONG: Time = 600 * SECONDS;
 fn scenario(is_bad: fn(&Records) -> bool) -> Scenario {
     let check: Check<Strings> = Arc::new(move |trace| {
         if is_bad(&trace.records) {
-            Err(Violation { explanation: String::new(), records: Vec::new() })
+            scenarios::Outcome::Broken(Violation {
+                explanation: String::new(),
+                records: Vec::new(),
+            })
         } else {
-            Ok(())
+            scenarios::Outcome::Holds
         }
     });
     let workload = |_: &Parameters| {

@@ -54,7 +54,7 @@ fn the_first_seed_is_found_though_a_later_one_is_found_sooner() {
     let fifo = fifo();
     let run = Run::new(&fifo, 0).with("messages", 4).with_faults(lossy(30));
     let slow: Vec<_> = run.endings(fifo.parameters(&run.parameters).unwrap().nodes());
-    let slow: Vec<_> = slow.iter().map(|run| run.report(&fifo).unwrap().trace).collect();
+    let slow: Vec<_> = slow.iter().map(|run| run.played_trace(&fifo).unwrap()).collect();
     let found = AtomicU32::new(0);
     let wanted = |report: &scenarios::Report| {
         if slow.contains(&report.trace) {

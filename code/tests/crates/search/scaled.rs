@@ -10,6 +10,7 @@ use scenarios::{Run, Scenario, scenarios};
 use search::{LARGE, Rule};
 use simulator::{Record, Text, What};
 use std::collections::BTreeSet;
+use tests::strict::Strict;
 
 /// Asks B until it answers, at this interval.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -9,6 +9,7 @@ use scenarios::{Definition, Guarantee, Outcome, Parameter, Premise, Run, Scenari
 use search::{Budget, Guided, Search};
 use simulator::{TraceOf, What};
 use std::sync::Arc;
+use tests::strict::Strict;
 
 const NODES: &[Parameter] =
     &[Parameter { name: "nodes", about: "", default: 3, least: 3, most: 3 }];
@@ -16,7 +17,7 @@ const BUDGET: Budget = Budget::USUAL.with_events(4_000);
 
 type Link = ReliableLink<u8>;
 
-fn scenario(check: fn(&TraceOf<Link>) -> Verdict, premise: Option<Premise>) -> Scenario {
+fn scenario(check: fn(&TraceOf<Link>) -> Outcome, premise: Option<Premise>) -> Scenario {
     let mut definition = Definition::new("link", "A link");
     let guarantee = Guarantee { name: "checked", says: "", kind: Kind::Safety };
     definition.oblige(guarantee, Arc::new(check)).premise = premise;
@@ -33,10 +34,10 @@ fn nobody_crashes<S: Service>(trace: &TraceOf<S>) -> Verdict {
 
 #[test]
 fn a_check_that_gives_up_is_neither_broken_nor_a_pass() {
-    let scenario = scenario(|_| Err(Violation::undecided("it is too hard")), None);
+    let scenario = scenario(|_| Outcome::Undecided("it is too hard".into()), None);
     let run = Run::new(&scenario, 1);
-    assert!(run.judge(&scenario).unwrap()[0].1.is_undecided());
-    assert_eq!(run.broken(&scenario), Ok(Vec::new()));
+    assert!(run.verdict(&scenario).unwrap().outcomes()[0].1.is_undecided());
+    assert_eq!(run.strictly_broken(&scenario), Ok(Vec::new()));
     let mut search = Search::new(&scenario).unwrap();
     assert_eq!(search.run(BUDGET), Ok(None));
     assert!(search.is_undecided());
@@ -44,12 +45,12 @@ fn a_check_that_gives_up_is_neither_broken_nor_a_pass() {
 
 #[test]
 fn a_premise_excuses_the_run_that_breaks_the_guarantee_without_it() {
-    let strict = scenario(nobody_crashes::<Link>, None);
+    let strict = scenario(|trace| nobody_crashes::<Link>(trace).into(), None);
     let run = Search::new(&strict).unwrap().repeat(1..=50).unwrap().expect("a node crashes");
-    assert!(run.judge(&strict).unwrap()[0].1.is_broken());
+    assert!(run.verdict(&strict).unwrap().outcomes()[0].1.is_broken());
 
-    let lenient = scenario(nobody_crashes::<Link>, Some(Premise::NoCrash));
-    assert_eq!(run.judge(&lenient).unwrap()[0].1, Outcome::Excused("a node crashes"));
+    let lenient = scenario(|trace| nobody_crashes::<Link>(trace).into(), Some(Premise::NoCrash));
+    assert_eq!(run.verdict(&lenient).unwrap().outcomes()[0].1, Outcome::Excused("a node crashes"));
     let mut search = Search::new(&lenient).unwrap();
     assert_eq!(search.run(BUDGET), Ok(None));
     assert!(!search.is_undecided());
@@ -62,9 +63,10 @@ fn an_excused_find_does_not_end_an_aimed_search() {
         let mut search = Guided::new(scenario, [run], 1);
         (search.search(4_000).unwrap().is_some(), search.tried.runs)
     };
-    let (is_found, until_found) = runs_of_the_aimed_search(&scenario(nobody_crashes::<Link>, None));
+    let (is_found, until_found) =
+        runs_of_the_aimed_search(&scenario(|trace| nobody_crashes::<Link>(trace).into(), None));
     assert!(is_found);
-    let lenient = scenario(nobody_crashes::<Link>, Some(Premise::NoCrash));
+    let lenient = scenario(|trace| nobody_crashes::<Link>(trace).into(), Some(Premise::NoCrash));
     let (is_found, runs) = runs_of_the_aimed_search(&lenient);
     assert!(
         !is_found && runs > 3 * until_found,

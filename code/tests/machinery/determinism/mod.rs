@@ -25,7 +25,7 @@ fn sha256(bytes: impl AsRef<[u8]>) -> String {
 
 /// Returns the hash of the run's trace in its canonical form.
 fn hash(scenario: &Scenario, run: &Run) -> String {
-    sha256(run.report(scenario).unwrap().trace.to_string())
+    sha256(run.played_trace(scenario).unwrap().to_string())
 }
 
 /// Returns the table of the golden file: a line with name and hash for each run, and for the first

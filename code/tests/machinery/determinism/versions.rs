@@ -3,6 +3,7 @@
 use crate::determinism::hash;
 use distsys::scenarios::{Run, VERSION};
 use tests::mutants;
+use tests::strict::Strict;
 
 /// Returns runs of version 1, each with the hash of its trace in an earlier release.
 fn runs_of_version_1() -> impl Iterator<Item = (&'static str, Run)> {
@@ -31,7 +32,7 @@ fn runs_of_corrected_algorithms_still_play_and_keep_every_guarantee() {
     for line in include_str!("version-1-corrected.txt").lines() {
         let run: Run = serde_json::from_str(line).unwrap();
         let scenario = mutants::scenario(&run.subject);
-        tests::hunts::assert_kept(&scenario, &run, &run.report(&scenario).unwrap());
+        tests::hunts::assert_kept(&scenario, &run, &run.strict_report(&scenario).unwrap());
     }
 }
 
@@ -40,7 +41,7 @@ fn runs_are_made_with_the_newest_version_and_later_ones_are_refused() {
     let scenario = mutants::scenario("raft");
     let run = Run::new(&scenario, 0);
     assert_eq!(run.version, 2);
-    let error = Run { version: 5, ..run }.report(&scenario).unwrap_err();
+    let error = Run { version: 5, ..run }.strict_report(&scenario).unwrap_err();
     assert_eq!(error, "this run has version 5, and only versions 1 to 4 can be played here");
 }
 
@@ -54,7 +55,7 @@ fn mutants_that_answer_before_they_store_pass_in_version_1() {
         let runs = topic.mutants.iter().zip(mutants::smallest_runs(topic));
         let (mutant, run) = runs.into_iter().find(|(mutant, _)| mutant.name == name).unwrap();
         let scenario = mutant.scenario().unwrap();
-        assert!(run.broken(&scenario).unwrap().contains(&mutant.breaks), "{name}");
-        assert!(Run { version: 1, ..run }.broken(&scenario).unwrap().is_empty(), "{name}");
+        assert!(run.strictly_broken(&scenario).unwrap().contains(&mutant.breaks), "{name}");
+        assert!(Run { version: 1, ..run }.strictly_broken(&scenario).unwrap().is_empty(), "{name}");
     }
 }

@@ -30,7 +30,7 @@ fn a_run_only_gets_smaller_while_a_correct_solution_keeps_the_guarantee() {
     let correct = scenarios().into_iter().find(|it| it.name == mutant.scenario).unwrap();
     let (run, guarantee) = (Run::new(&broken, 0), "reliable_link::delivery");
     let smaller = |correct| shrink_beside(&broken, correct, &run, guarantee).unwrap().run;
-    let records = |run: &Run| run.report(&broken).unwrap().trace.records.len();
+    let records = |run: &Run| run.played_trace(&broken).unwrap().records.len();
     assert!(records(&smaller(&correct)) < records(&run));
     assert_eq!(smaller(&broken), run, "the other one fails in all of them");
 }

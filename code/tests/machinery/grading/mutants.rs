@@ -4,7 +4,6 @@
 use crate::grading::sources;
 use crate::grading::start::{graded, graded_by_sample};
 use distsys::scenarios::{Run, Scenario};
-use distsys::search::smallest;
 use grader::foreign::{carry_out, why_step_fails};
 use grader::{Answer, Effort, Failure, InProcess, Plan, Player, Task, Why, watched};
 use rayon::prelude::*;
@@ -12,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use templates::{TEMPLATES, Template};
+use tests::strict::{Strict, smallest};
 use tests::{effort, golden, mutants, sample};
 use zoo::{HARMLESS, Hunt, Mutant, TOPICS, mutants};
 
@@ -79,7 +79,8 @@ fn look(template: &Template, mutant: &Mutant, known: Option<&Found>) -> Result<F
     let Failure { step, run, why } = failure.ok_or_else(|| format!("{} passes", mutant.name))?;
     let Why::Broken(guarantee) = why else { return Err(format!("{}: {why:?}", mutant.name)) };
     let (scripts, drawn) = hunts(&scenario);
-    let finds = |run: &Run| run.broken(&scenario).expect("it can be run").contains(&mutant.breaks);
+    let finds =
+        |run: &Run| run.strictly_broken(&scenario).expect("it can be run").contains(&mutant.breaks);
     let (seeds, changes) = match (mutant.scenario, known) {
         (LONG, _) => (None, None),
         (_, Some(known)) => (known.seeds, known.changes),
@@ -120,7 +121,7 @@ fn found_after(mutant: &Mutant, hunt: &Hunt) -> Result<Option<usize>, String> {
 
 fn original_keeps(mutant: &Mutant, run: &Run, guarantee: &str) -> Result<bool, String> {
     let run = Run { subject: mutant.scenario.to_string(), ..run.clone() };
-    Ok(!run.broken(&watched(mutants::scenario(mutant.scenario)))?.contains(&guarantee))
+    Ok(!run.strictly_broken(&watched(mutants::scenario(mutant.scenario)))?.contains(&guarantee))
 }
 
 /// Returns the number of events that the grader shows to a builder.
@@ -132,7 +133,7 @@ fn events(
 ) -> Result<usize, String> {
     let (small, mut report) = smallest(scenario, run, guarantee)?;
     if !original_keeps(mutant, &small, guarantee)? {
-        report = run.report(scenario)?;
+        report = run.strict_report(scenario)?;
     }
     let shows = report.breaks(guarantee).and_then(|violation| violation.records.iter().max());
     Ok(shows.map_or(report.trace.records.len(), |last| *last as usize + 1))
@@ -232,6 +233,7 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
             plan.situations.iter().enumerate().filter(|(_, (it, _))| it.class == step.runs);
         let tasks = of_the_step.flat_map(|(situation, (_, runs))| {
             (0..*runs).map(move |number| Task::Steer {
+                is_aloud: false,
                 template: template.name.into(),
                 situation,
                 number,

@@ -1,6 +1,8 @@
 // The tests that come with a new project, as builders get them.
 include!("../../../grader/templates/frame/own.rs");
 
+use tests::strict::Strict;
+
 /// Raft needs randomness to elect a leader, so runs that are fair to the other algorithms may not
 /// be fair to Raft.
 #[test]

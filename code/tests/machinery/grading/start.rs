@@ -26,7 +26,7 @@ impl Player for Sampling<'_> {
     fn play(&mut self, tasks: Vec<Task>, enough: &(dyn Fn(&Answer) -> bool + Sync)) -> Vec<Answer> {
         let answer = |(index, task)| match task {
             Task::Play { .. } | Task::Steer { .. } if !sample::includes(index) => {
-                vec![Answer::Broken(Vec::new())]
+                vec![Answer::breaking(Vec::new())]
             }
             task => self.0.play(vec![task], enough),
         };

@@ -76,7 +76,7 @@ fn a_run_that_is_played_in_epochs_is_the_run_that_the_simulator_plays_at_once() 
         let mut run = reader.state.run.clone();
         run.script.faults = Some(faults);
         let whole =
-            run.report(&reader.chapter.scenario("raft").expect("Raft")).expect("it fits").trace;
+            run.played_trace(&reader.chapter.scenario("raft").expect("Raft")).expect("it fits");
         let shown = reader.state.play(reader.chapter).expect("it can be played").trace;
         assert!(shown.records.len() < whole.records.len() / 2, "the past is abridged");
         let end = shown.records.last().expect("a record").at;

@@ -2,6 +2,7 @@
 
 use distsys::scenarios::{Run, links};
 use distsys::search::Systematic;
+use tests::strict::Strict;
 use tests::{effort, golden, mutants};
 use zoo::Mutant;
 
@@ -57,7 +58,7 @@ fn the_originals_survive_every_change() {
         for run in scenario.scenes() {
             for next in Systematic::of(&scenario, 2).at_most(most).of_run(&scenario, &run) {
                 let next = next.unwrap();
-                let broken = next.run.broken(&scenario).unwrap();
+                let broken = next.run.strictly_broken(&scenario).unwrap();
                 let replay = || serde_json::to_string(&next.run).unwrap();
                 assert!(broken.is_empty(), "{} breaks {broken:?} in {}", scenario.name, replay());
                 // The changes stay within the model that the algorithm must tolerate.

@@ -11,6 +11,7 @@ use distsys::sim::trace::Terms;
 use distsys::sim::{EventId, Fate, Fault, FaultMenu, Network, PacketId, Rate, Script};
 use distsys::sim::{Trace, What};
 use distsys::spec::{Kind, Verdict, Violation};
+use tests::strict::{Strict, smallest};
 use tests::{effort, golden, mutants};
 use toys::puppet::{Do, Puppet};
 use zoo::Mutant;
@@ -67,7 +68,7 @@ const LATE: &str = "2,000 messages; ten late packets near the end";
 
 /// Returns the same run with all its random draws recorded.
 fn written_down(scenario: &Scenario, run: &Run) -> Run {
-    let trace = run.report(scenario).unwrap().trace;
+    let trace = run.played_trace(scenario).unwrap();
     let script = run.script.recorded(&trace, run.plan(trace.nodes));
     Run { script, faults: FaultMenu::default(), ..run.clone() }
 }
@@ -89,13 +90,13 @@ fn a_run_of_ten_thousand_records_gets_small_for_the_price_of_some_sixty_such_run
     let mut table = format!("{header}\n|---|---{}\n", "|---:".repeat(8) + "|");
     for (what, mutant, run) in long_runs() {
         let (scenario, guarantee) = scenario(mutant);
-        let long = run.report(&scenario).unwrap();
+        let long = run.strict_report(&scenario).unwrap();
         let records = long.trace.records.len();
         assert!(records >= 10_000, "{mutant}: {records}");
         let smallest = shrink(&scenario, &run, guarantee).unwrap();
         let Smallest { run: small, tried, simulated, cut_off } = smallest;
         assert!(!cut_off && simulated < 60 * records as u64, "{mutant}: {simulated} records");
-        let report = small.report(&scenario).unwrap();
+        let report = small.strict_report(&scenario).unwrap();
         assert!(report.breaks(guarantee).is_some() && report.promised == long.promised);
         let size = |run: &Run| {
             format!("{} | {}", requests(&scenario, run), number_of_decisions(&run.script))
@@ -132,13 +133,13 @@ fn the_smallest_run_depends_on_no_seed_and_is_found_again() {
         let (run, _) = mutant.hunt(100).unwrap().unwrap();
         let small = shrink(&scenario, &run, mutant.breaks).unwrap();
         assert_eq!(small.run, shrink(&scenario, &run, mutant.breaks).unwrap().run);
-        let trace = small.run.report(&scenario).unwrap().trace;
+        let trace = small.run.played_trace(&scenario).unwrap();
         for seed in 1..5 {
-            let other = small.run.with_seed(seed).report(&scenario).unwrap().trace;
+            let other = small.run.with_seed(seed).played_trace(&scenario).unwrap();
             assert_eq!(trace, other, "{}: seed {seed} changes the run", mutant.name);
         }
         let again: Run = serde_json::from_str(&serde_json::to_string(&small.run).unwrap()).unwrap();
-        assert_eq!(again.report(&scenario).unwrap().trace, trace);
+        assert_eq!(again.played_trace(&scenario).unwrap(), trace);
     }
 }
 
@@ -212,7 +213,7 @@ fn nothing_can_be_left_out_of_the_smallest_run() {
             let small = shrink(&scenario, &run, mutant.breaks).unwrap();
             assert!(!small.cut_off, "{}", mutant.name);
             for (what, less) in with_one_thing_less(&scenario, &small.run) {
-                let less = less.report(&scenario).unwrap();
+                let less = less.strict_report(&scenario).unwrap();
                 let breaks = less.breaks(mutant.breaks).is_some();
                 // A smaller script may still break the property if nothing was guaranteed in that
                 // run, or if the run is longer than the original one: without its receiver, a
@@ -250,7 +251,7 @@ fn led() -> Scenario {
     }
     fn guarantees() -> Vec<Property<<Puppet as Layer>::Implements>> {
         let guarantee = Guarantee { name: "never", says: "no node comes back", kind: Kind::Safety };
-        vec![Property { promise: guarantee, check: never }]
+        vec![Property { promise: guarantee, check: |trace| never(trace).into() }]
     }
     fn workload(_: &Parameters) -> Result<Workload<Puppet>, String> {
         Ok(vec![(5 * MILLIS, B, vec![Do::Lead(Some(1))])])
@@ -288,9 +289,9 @@ fn the_smallest_run_of_a_promised_one_is_promised() {
     let script =
         Script { faults: Some(vec![(0, cut), (200 * MILLIS, heal.clone())]), ..Script::default() };
     let run = Run::new(&scenario, 0).with("messages", 1).with_script(script);
-    let report = run.report(&scenario).unwrap();
+    let report = run.strict_report(&scenario).unwrap();
     assert!(report.promised && report.breaks(mutant.breaks).is_some());
-    let (small, report) = distsys::search::smallest(&scenario, &run, mutant.breaks).unwrap();
+    let (small, report) = smallest(&scenario, &run, mutant.breaks).unwrap();
     assert!(report.promised && report.breaks(mutant.breaks).is_some());
     assert!(small.script.faults.unwrap().iter().any(|(_, fault)| *fault == heal));
 }

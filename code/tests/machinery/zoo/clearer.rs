@@ -4,6 +4,7 @@ use distsys::node::MILLIS;
 use distsys::scenarios::{Report, Run};
 use serde_json::{Value, json};
 use tests::mutants;
+use tests::strict::Strict;
 use zoo::Mutant;
 
 /// Plays the run that a lesson shows of this mutant, up to the millisecond at which its story ends.
@@ -15,7 +16,7 @@ pub(super) fn report(mutant: &Mutant, smallest: &Run) -> Option<Report> {
         script: serde_json::from_value(script).unwrap(),
         ..smallest.clone()
     };
-    let mut report = run.report(&mutant.scenario().unwrap()).unwrap();
+    let mut report = run.strict_report(&mutant.scenario().unwrap()).unwrap();
     assert!(report.promised, "{}: the run stays within the model", mutant.name);
     assert!(mutants::survives(&mutants::scenario(mutant.scenario), mutant, run), "{}", mutant.name);
     report.trace.records.retain(|record| record.at <= end * MILLIS);

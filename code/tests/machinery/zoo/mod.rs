@@ -19,6 +19,7 @@ use excerpt::Excerpt;
 use rayon::prelude::*;
 use serde::Serialize;
 use std::collections::BTreeSet;
+use tests::strict::Strict;
 use tests::{golden, mutants};
 use zoo::{Mutant, TOPICS, Topic};
 
@@ -78,7 +79,8 @@ fn each_mutant_has_one_picture_and_there_are_no_others() {
 fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
     let mut riddles = Vec::new();
     for (mutant, run) in topic.mutants.iter().zip(mutants::smallest_runs(topic)) {
-        let report = run.report(&mutant.scenario().expect("it is built")).expect("it can be run");
+        let report =
+            run.strict_report(&mutant.scenario().expect("it is built")).expect("it can be run");
         let original = mutants::scenario(mutant.scenario);
         let (part, what_came) = violation(&report, mutant.breaks, &original.style);
         let guarantee = original.promises.iter().find(|guarantee| guarantee.name == mutant.breaks);

@@ -5,6 +5,7 @@ use distsys::scenarios::raft;
 use distsys::sim::What;
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use tests::strict::Strict;
 use tests::{effort, golden};
 
 /// All possible changes of role, with their causes.
@@ -22,7 +23,7 @@ fn roles_change_in_four_ways() {
     let mut runs = 0;
     for run in scenario.hunts() {
         for seed in 0..effort::share_of(10) {
-            let report = run.with_seed(seed).report(&scenario).unwrap();
+            let report = run.with_seed(seed).strict_report(&scenario).unwrap();
             runs += 1;
             let mut last = BTreeMap::new();
             for record in &report.trace.records {

@@ -27,7 +27,7 @@ fn run_of(name: &str) -> Trace<Text> {
     let topic = zoo::TOPICS.iter().find(has).unwrap();
     let mut runs = topic.mutants.iter().zip(mutants::smallest_runs(topic));
     let (mutant, run) = runs.find(|(mutant, _)| mutant.name == name).unwrap();
-    run.report(&mutant.scenario().unwrap()).unwrap().trace
+    run.played_trace(&mutant.scenario().unwrap()).unwrap()
 }
 
 /// A step: its time in milliseconds, its sentence, and the places to mark.
@@ -48,7 +48,7 @@ fn draw(name: &str, caption: &str, trace: &Trace<Text>, told: &[Told]) -> Vec<Lo
 #[test]
 fn recorded_figure_8_step_by_step() {
     let raft = mutants::scenario("raft");
-    let trace = figure_8(&raft).report(&raft).unwrap().trace;
+    let trace = figure_8(&raft).played_trace(&raft).unwrap();
     let told: [Told; 4] = [
         (530, "A is the leader in term 1, and copies a1 only to B.", &[]),
         (

@@ -10,7 +10,7 @@ mod readme;
 use std::fs;
 
 use anyhow::{Context as _, Error, Result, bail};
-use front::course::{Course, is_of_the_course, listed_pages};
+use front::course::Course;
 use front::project::Project;
 use notes::document::Document;
 use notes::page::Page;

@@ -242,7 +242,7 @@ const LOGS: &[Mutant] = mutants! {
             - "LogCall::Append(msg) => {"
             + "LogCall::Append(msg) => { if self.raft.current_leader != Some(ctx.me) { return; }";
         "raft-ignores-changes" breaks "replicated_log::termination": "a change of the members is ignored",
-            - "self.inside(ctx, |raft, ctx| raft.broadcast(Command::request(change), ctx));" + "";
+            - "self.inside(ctx, |raft, ctx| raft.broadcast(Command::Request(change), ctx));" + "";
         "raft-no-replay" breaks "replicated_log::one_log": "a node that recovers does not deliver its committed entries again",
             - "Self::deliver(length, entry.from, entry.msg, ctx);" + "";
     }

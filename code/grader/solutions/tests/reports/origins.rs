@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 pub(super) fn check(report: &Report, records: &[Record<Text>], rows: &[(&str, &str)]) -> Checked {
     let run = &report.explained.run;
     let cause = &report.explained.shown.cause;
-    let mut trace = run.report(&report.scenario)?.trace;
+    let mut trace = run.played_trace(&report.scenario)?;
     trace.records.truncate(records.len());
     let (times, is_stack) = (Times::of(&trace), is_stack(&report.scenario, run));
     for &(marked, _) in &cause.marked {

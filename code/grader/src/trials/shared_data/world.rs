@@ -2,7 +2,7 @@
 
 use distsys::facts::Fact;
 use distsys::layer::{NodeId, SECONDS, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Outcome, Outcomes, Scenario};
+use distsys::scenarios::{AnyWorld, Judge, Outcome, Outcomes, Scenario};
 use distsys::sim::hand::{Move, PendingEvent};
 use distsys::sim::trace::{Text, Trace};
 use distsys::spec::Violation;
@@ -38,9 +38,6 @@ impl AnyWorld for World {
             }
         }
         outcomes
-    }
-    fn verdicts(&self, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
-        Outcome::decided(self.outcomes(over))
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
         self.world.breaks(guarantee, over).filter(|_| self.counts(guarantee))
@@ -92,7 +89,7 @@ impl AnyWorld for World {
     fn state(&self, node: NodeId) -> Option<String> {
         self.world.state(node)
     }
-    fn judged_by(&self, judge: &Judge, over: bool) -> Vec<(Guarantee, Option<Violation>)> {
+    fn judged_by(&self, judge: &Judge, over: bool) -> Outcomes {
         self.world.judged_by(judge, over)
     }
     fn requests(&self) -> u32 {

@@ -101,10 +101,12 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         vec![Property {
             promise: AGREEMENT,
             check: |trace| {
-                generals::agreement(trace).map_err(|it| Violation {
-                    explanation: "one army attacks alone".to_string(),
-                    ..it
-                })
+                generals::agreement(trace)
+                    .map_err(|it| Violation {
+                        explanation: "one army attacks alone".to_string(),
+                        ..it
+                    })
+                    .into()
             },
         }]
     };

@@ -4,7 +4,7 @@ use crate::model::chapter::Chapter;
 use crate::model::puzzle::{Block, Judgement};
 use crate::views::page::LOADER;
 use distsys::draw::history;
-use distsys::history::linearizability::{Budget, OperationOf, Verdict, linearizable};
+use distsys::history::linearizability::{Budget, Linearizability, OperationOf, linearizable};
 use distsys::history::objects::{CasCall, CasRegister, CasReturn};
 use distsys::history::{Moment, Operation};
 use distsys::service::OpId;
@@ -54,11 +54,13 @@ pub fn judge(blocks: &[Block]) -> Result<Judgement, String> {
     let object = register();
     let verdict = linearizable(&object, &operations, Budget::default());
     let (order, misfit) = match &verdict {
-        Verdict::Linearizable(order) => (order.as_slice(), None),
-        Verdict::NotLinearizable(rejection) => {
+        Linearizability::Linearizable(order) => (order.as_slice(), None),
+        Linearizability::NotLinearizable(rejection) => {
             (rejection.order.as_slice(), Some(rejection.operation))
         }
-        Verdict::NotDecided(_) => return Err("there are too many orders to try".to_string()),
+        Linearizability::NotDecided(_) => {
+            return Err("there are too many orders to try".to_string());
+        }
     };
     let order = order.iter().map(|point| (point.operation, point.before)).collect();
     Ok(Judgement { linearizable: misfit.is_none(), order, misfit })

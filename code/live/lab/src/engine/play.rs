@@ -8,7 +8,7 @@ use crate::model::played::{Played, proof};
 use crate::model::state::State;
 use crate::model::typed::{excerpt, last_shift};
 use distsys::node::{MILLIS, Time};
-use distsys::scenarios::{Guarantee, Outcome, Run, RunVerdict, Scenario};
+use distsys::scenarios::{Guarantee, Run, RunVerdict, Scenario};
 use distsys::sim::{Rate, Text, Trace, What};
 use distsys::spec::Violation;
 use std::cell::{OnceCell, RefCell};
@@ -112,7 +112,10 @@ impl State {
         let circumstances = self.circumstances(&run, scenario, (now, player.since > 0))?;
         let unfinished = (!over).then(|| "the run is not over".to_string());
         let verdict = RunVerdict::of(scenario, run, player.world, unfinished, circumstances);
-        let (world, mut verdicts) = (&*verdict.world, Outcome::decided(verdict.before_excuses()));
+        let world = &*verdict.world;
+        let decided = verdict.before_excuses().into_iter().filter(|(_, it)| !it.is_undecided());
+        let mut verdicts: Vec<_> =
+            decided.map(|(guarantee, it)| (guarantee, it.violation())).collect();
         let anchor = window.anchor.min(records);
         let (mut trace, places) = edits
             .unwrap_or_else(|| (world.beginning(window.length(anchor, &verdicts)), Vec::new()));

@@ -40,10 +40,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub enum Command<M> {
     /// A message of the application.
     App(M),
-    /// From this entry on, these nodes are the members. Outside a log, it is a [request](Command::requested).
+    /// From this entry on, these nodes are the members.
     Members(BTreeSet<NodeId>),
     /// The first entry of a new leader that has no other message, or a change without an effect.
     NoOp,
+    /// A requested change on its way to the leader, which appends the new members in its place.
+    Request(MemberChange),
 }
 
 /// The packets between nodes.
@@ -57,9 +59,6 @@ pub enum Wire<M, S> {
     Read(OpId),
     /// The answer.
     Standing(OpId, Standing),
-    /// Requests a change at the receiver. Only nodes of the first releases send it.
-    #[doc(hidden)]
-    Change(MemberChange),
 }
 
 /// A node of Raft with reads, snapshots and changes of the members.
@@ -82,7 +81,8 @@ impl<M: Value, S: Value> Extended<M, S> {
     /// For a system of `n` nodes, all of them members, with [`Options::all`]. CheckQuorum is separate.
     pub fn new(n: u32) -> Self {
         let mut raft = Raft::new(n);
-        raft.inbox.held = Some(std::mem::discriminant(&Command::Members(BTreeSet::new())));
+        let any_request = Command::Request(MemberChange::Add(NodeId(0)));
+        raft.inbox.held = Some(std::mem::discriminant(&any_request));
         let (snapshot_sent, reads, indexed) = Default::default();
         let node = Extended { raft, state: None, snapshot_sent, reads, indexed, changed_at: 0 };
         node.with(Options::all())
@@ -158,7 +158,7 @@ impl<M: Value, S: Value> Extended<M, S> {
         match msg {
             Command::App(msg) => ctx.indicate(LogEvent::Deliver { length, from, msg }),
             Command::Members(members) => ctx.indicate(LogEvent::Members(members)),
-            Command::NoOp => {}
+            Command::NoOp | Command::Request(_) => {}
         }
     }
 
@@ -255,7 +255,7 @@ impl<M: Value, S: Value> Layer for Extended<M, S> {
             LogCall::Read(op) => self.read(op, ctx),
             LogCall::Compact { length, state } => self.compact(length, state, ctx),
             LogCall::Change(change) => {
-                self.inside(ctx, |raft, ctx| raft.broadcast(Command::request(change), ctx));
+                self.inside(ctx, |raft, ctx| raft.broadcast(Command::Request(change), ctx));
             }
         }
         self.make_changes(ctx);
@@ -274,7 +274,6 @@ impl<M: Value, S: Value> Layer for Extended<M, S> {
             }
             Wire::Read(op) => self.on_read(from, op, ctx),
             Wire::Standing(op, standing) => self.on_standing(from, op, standing, ctx),
-            Wire::Change(change) => self.on_request(LogCall::Change(change), ctx),
         }
         self.make_changes(ctx);
     }

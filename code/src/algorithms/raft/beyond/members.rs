@@ -25,32 +25,24 @@ impl OptionState {
     }
 }
 
-// Requests have no variant of their own, because programs may match all variants of `Command`.
 impl<M> Command<M> {
-    /// The request for a change: it names the node, and also `NOBODY` if that node is to leave.
-    pub(super) fn request(change: MemberChange) -> Self {
-        match change {
-            MemberChange::Add(node) => Command::Members([node].into()),
-            MemberChange::Remove(node) => Command::Members([node, NOBODY].into()),
-        }
-    }
-
-    /// The change that a command requests while it is on its way to the log.
-    pub fn requested(&self) -> Option<MemberChange> {
-        let Command::Members(nodes) = self else { return None };
-        let change = if nodes.contains(&NOBODY) { MemberChange::Remove } else { MemberChange::Add };
-        nodes.first().copied().map(change)
+    /// Returns the change, if this is a request for one.
+    fn requested(&self) -> Option<MemberChange> {
+        if let Command::Request(change) = self { Some(*change) } else { None }
     }
 }
 
-/// Prints a request to remove C as `Remove(C)`.
 impl<M: fmt::Debug> fmt::Debug for Command<M> {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        match (self, self.requested()) {
-            (_, Some(change @ MemberChange::Remove(_))) => change.fmt(f),
-            (Command::App(msg), _) => f.debug_tuple("App").field(msg).finish(),
-            (Command::Members(nodes), _) => f.debug_tuple("Members").field(nodes).finish(),
-            (Command::NoOp, _) => f.write_str("NoOp"),
+        match self {
+            Command::App(msg) => f.debug_tuple("App").field(msg).finish(),
+            Command::Members(nodes) => match nodes.first() {
+                // A recording from a store of version 2 has a request to remove a node in this form.
+                Some(&node) if nodes.contains(&NOBODY) => MemberChange::Remove(node).fmt(f),
+                _ => f.debug_tuple("Members").field(nodes).finish(),
+            },
+            Command::NoOp => f.write_str("NoOp"),
+            Command::Request(change) => change.fmt(f),
         }
     }
 }
@@ -94,8 +86,11 @@ impl<M: Value, S: Value> Extended<M, S> {
     /// After a crash: gives up the pending changes, which the application has forgotten. One that
     /// has reached a leader may still take effect. Otherwise, a no-op uses up its number.
     pub(super) fn forget_changes(&mut self) {
-        for forward in self.raft.waiting.iter_mut().filter(|it| it.msg.requested().is_some()) {
-            forward.msg = Command::NoOp;
+        for forward in &mut self.raft.waiting {
+            // A store of version 2 holds a request as `Members`.
+            if let Command::Request(_) | Command::Members(_) = forward.msg {
+                forward.msg = Command::NoOp;
+            }
         }
     }
 

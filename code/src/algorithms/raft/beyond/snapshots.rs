@@ -178,7 +178,7 @@ impl<M: Value, S: Value> Extended<M, S> {
                 let names: String = members.iter().map(NodeId::to_string).collect();
                 format!("{names}/{}", entry.term)
             }
-            Command::NoOp => format!("–/{}", entry.term),
+            Command::NoOp | Command::Request(_) => format!("–/{}", entry.term),
         };
         let log = FactValue::List(gone.chain(self.raft.log.iter().map(words)).collect());
         let members = FactValue::List(self.raft.nodes().map(|node| node.to_string()).collect());

@@ -98,7 +98,6 @@ impl Names<'_> {
                 wanted.extend(self.read_at(index, seen.key, |it| it == seen.content));
                 wanted.extend(seen.of.and_then(|(value, _)| self.write_at(index, seen.key, value)));
             }
-            Anomaly::NoOrder { .. } => {}
         }
         wanted.sort_unstable();
         wanted

@@ -10,7 +10,7 @@ use crate::model::chapter::Chapter;
 use crate::model::state::State;
 use distsys::draw::Layers;
 use distsys::node::{MILLIS, NodeId, Time};
-use distsys::scenarios::{AnyWorld, Guarantee, Judge, Property, Scenario};
+use distsys::scenarios::{AnyWorld, Guarantee, Judge, Scenario};
 use distsys::service::{Edit, SharedText, Shows};
 use distsys::sim::erased::ServiceTerms;
 use distsys::sim::{EventId, Fault, Record, Text, Trace, What};
@@ -167,8 +167,8 @@ fn examine(
     check: fn(&Trace<ServiceTerms<SharedText>>) -> Verdict,
 ) -> Option<Violation> {
     let promise = Guarantee { name: "shown", says: "", kind: Kind::Safety };
-    let judge = Judge::of::<SharedText>(vec![Property { promise, check }]);
-    world.judged_by(&judge, false).into_iter().find_map(|(_, violation)| violation)
+    let judge = Judge::of_one::<SharedText>(promise, check);
+    world.judged_by(&judge, false).into_iter().find_map(|(_, outcome)| outcome.violation())
 }
 
 /// Returns the last record in which a node applies an edit at another index than its author did.

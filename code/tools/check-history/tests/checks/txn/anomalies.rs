@@ -1,7 +1,7 @@
 //! The anomalies of the literature, each with a correct history that is very similar.
 
 use crate::golden;
-use crate::txn::{at_once, in_turn, judged, reported};
+use crate::txn::{at_once, in_turn, judged};
 use figures::cycle::figure;
 use histories::txn::{Anomaly, Level, STEPS, Serializability, Store, check, steps};
 use std::collections::BTreeSet;
@@ -155,7 +155,7 @@ fn what_is_said_of_each_is_as_the_page_shows_it() {
             example += &format!("T{number}  {transaction}\n");
         }
         example += "\n";
-        example += &reported(*store, Level::Serializable, &at_once(wrong));
+        example += &judged(*store, Level::Serializable, &at_once(wrong));
         let name = name.split(" (").next().unwrap().replace(' ', "-");
         // The page shows the first example with each name.
         let name = format!("txn-{name}-{kind}.txt");
@@ -173,9 +173,8 @@ fn a_cycle_is_drawn() {
     let texts = ["r anna 1, r ben 1, w anna 2", "r anna 1, r ben 1, w ben 2", "w anna 1, w ben 1"];
     let transactions = at_once(&texts);
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-    let Serializability::NotSerializable(Anomaly::Cycle(edges)) = verdict else {
-        panic!("{verdict:?}")
-    };
+    let Serializability::NotSerializable(finding) = verdict else { panic!("{verdict:?}") };
+    let Anomaly::Cycle(edges) = finding.example else { panic!("{finding:?}") };
     let call = |index| format!("T{}", index + 1);
     let steps = steps(Store::Registers, &edges, call, |index| texts[index].to_string());
     let caption = "T1 and T2 both read that Anna and Ben are on call (value 1). Each takes one off call (value 2), so each must precede the other: no serial order exists.";
@@ -186,7 +185,7 @@ fn a_cycle_is_drawn() {
 #[test]
 fn what_real_time_adds_is_as_the_page_shows_it() {
     let history = in_turn(&["w x 1", "r x"]);
-    let said = reported(Store::Registers, Level::StrictSerializable, &history);
+    let said = judged(Store::Registers, Level::StrictSerializable, &history);
     golden::check("txn-real-time.txt", &format!("T1  w x 1\nT2  r x\n\n{said}"));
 }
 

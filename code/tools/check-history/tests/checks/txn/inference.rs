@@ -3,8 +3,8 @@
 use crate::txn::{at_once, in_turn};
 use histories::history::linearizability::Exhausted;
 use histories::txn::{
-    Ambiguous, Anomaly, Clash, Level, STEPS, Serializability, Store, Transaction, check, explain,
-    involved,
+    Ambiguous, Anomaly, Level, Phenomenon, STEPS, Serializability, Store, Transaction, check,
+    explain, involved,
 };
 
 #[test]
@@ -95,15 +95,14 @@ fn of_many_registers_an_order_is_found_without_all_pairs() {
 }
 
 #[test]
-fn a_contradiction_names_three_transactions() {
+fn a_contradiction_has_a_cycle_for_both_orders_of_the_writes() {
     let transactions = at_once(&["w x 1, w y 1", "w x 2, w y 2", "r x 1, r y 2", "r x 2, r y 1"]);
     let verdict = check(Store::Registers, Level::Serializable, &transactions, STEPS).unwrap();
-    let Serializability::NotSerializable(anomaly) = verdict else { panic!("{verdict:?}") };
-    let Anomaly::NoOrder { tried: 1, clash } = &anomaly else { panic!("{anomaly:?}") };
-    // The third transaction read 1 from x, so the second comes before the first. But then the first
-    // has overwritten the 2 that the third read from y.
-    assert_eq!(*clash, Clash { key: "y".to_string(), writer: 1, reader: 2, other: 0 });
-    assert_eq!(involved(&anomaly), [0, 1, 2]);
+    let Serializability::NotSerializable(finding) = verdict else { panic!("{verdict:?}") };
+    assert_eq!(finding.kind, Phenomenon::NoOrder);
+    let cycles = [finding.example, Anomaly::Cycle(finding.alternative)];
+    assert_ne!(cycles[0], cycles[1]);
+    assert!(cycles.iter().all(|cycle| involved(cycle).len() >= 2), "{cycles:?}");
 }
 
 /// Whichever order of two writes is tried first, the other is tried, too, and no trace of the first

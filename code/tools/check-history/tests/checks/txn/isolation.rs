@@ -5,49 +5,45 @@ use crate::txn::agreement::sample;
 use crate::txn::at_once;
 use crate::txn::brute::holds;
 use benches::database::Draws;
-use histories::txn::{Anomaly, Guarantee, Isolated, Isolation, STEPS, Store, isolated, name};
+use histories::txn::{Guarantee, Report, STEPS, Store, judge};
 
-fn agrees(store: Store, isolation: Isolation) {
+fn agrees(store: Store, guarantee: Guarantee) {
     let mut draws = Draws(7);
     let (mut kept, mut broken) = (0, 0);
-    let guarantee = match isolation {
-        Isolation::SnapshotIsolation => Guarantee::SnapshotIsolation,
-        Isolation::ReadCommitted => Guarantee::ReadCommitted,
-    };
     let samples = effort::seeds(2_000, 200_000);
     for _ in 0..samples {
         let history = sample(store, &mut draws);
         let expected = holds(store, guarantee, &history);
-        let verdict = isolated(store, isolation, &history, STEPS).unwrap();
+        let verdict = judge(store, guarantee, &history, STEPS).unwrap();
         match verdict {
-            Isolated::Kept(_) => kept += 1,
-            Isolated::Broken(_) | Isolated::NoOrder(_) => broken += 1,
-            Isolated::NotDecided(_) => panic!("so few are decided"),
+            Report::Holds(_) => kept += 1,
+            Report::Broken { .. } => broken += 1,
+            _ => panic!("{verdict:?}"),
         }
-        let is_kept = matches!(verdict, Isolated::Kept(_));
-        assert_eq!(is_kept, expected, "{store:?} {isolation:?} {verdict:?} {history:#?}");
+        let is_kept = matches!(verdict, Report::Holds(_));
+        assert_eq!(is_kept, expected, "{store:?} {guarantee:?} {verdict:?} {history:#?}");
     }
     assert!(kept.min(broken) > samples / 10, "{kept} kept, {broken} broken");
 }
 
 #[test]
 fn snapshot_isolation_of_lists() {
-    agrees(Store::Lists, Isolation::SnapshotIsolation);
+    agrees(Store::Lists, Guarantee::SnapshotIsolation);
 }
 
 #[test]
 fn snapshot_isolation_of_registers() {
-    agrees(Store::Registers, Isolation::SnapshotIsolation);
+    agrees(Store::Registers, Guarantee::SnapshotIsolation);
 }
 
 #[test]
 fn read_committed_lists() {
-    agrees(Store::Lists, Isolation::ReadCommitted);
+    agrees(Store::Lists, Guarantee::ReadCommitted);
 }
 
 #[test]
 fn read_committed_registers() {
-    agrees(Store::Registers, Isolation::ReadCommitted);
+    agrees(Store::Registers, Guarantee::ReadCommitted);
 }
 
 /// The anomalies that each guarantee forbids.
@@ -61,17 +57,16 @@ fn each_forbids_its_anomalies() {
         (lost_update, Some("lost update (G-single)"), None),
         (flow, Some("circular information flow (G1c)"), Some("circular information flow (G1c)")),
     ] {
-        for (isolation, expected) in
-            [(Isolation::SnapshotIsolation, snapshot), (Isolation::ReadCommitted, committed)]
+        for (guarantee, expected) in
+            [(Guarantee::SnapshotIsolation, snapshot), (Guarantee::ReadCommitted, committed)]
         {
-            let verdict = isolated(Store::Registers, isolation, &at_once(texts), STEPS).unwrap();
+            let verdict = judge(Store::Registers, guarantee, &at_once(texts), STEPS).unwrap();
             let found = match &verdict {
-                Isolated::Broken(anomaly) => Some(name(anomaly)),
-                Isolated::NoOrder(cycle) => Some(name(&Anomaly::Cycle(cycle.clone()))),
-                Isolated::Kept(_) => None,
-                Isolated::NotDecided(lack) => panic!("{lack:?}"),
+                Report::Broken { findings, .. } => Some(findings[0].title()),
+                Report::Holds(_) => None,
+                _ => panic!("{verdict:?}"),
             };
-            assert_eq!(found, expected, "{texts:?} {isolation:?}");
+            assert_eq!(found.as_deref(), expected, "{texts:?} {guarantee:?}");
         }
     }
 }

@@ -12,9 +12,7 @@ mod names;
 mod proofs;
 mod sessions;
 
-use histories::txn::{
-    Action, Guarantee, Level, Outcome, Report, STEPS, Store, Transaction, check, explain, judge,
-};
+use histories::txn::{Action, Level, Outcome, STEPS, Store, Transaction, check, explain};
 
 type Keys = &'static str;
 
@@ -64,16 +62,4 @@ fn judged(store: Store, level: Level, transactions: &[Transaction<String, u32>])
         Level::StrictSerializable => "strictly serializable",
     };
     explain(store, guarantee, &verdict, |index| format!("T{}", index + 1))
-}
-
-/// Returns the first anomaly that `judge` reports, as text.
-fn reported(store: Store, level: Level, transactions: &[Transaction<String, u32>]) -> String {
-    let (guarantee, adjective) = match level {
-        Level::Serializable => (Guarantee::Serializable, "serializable"),
-        Level::StrictSerializable => (Guarantee::StrictSerializable, "strictly serializable"),
-    };
-    let report = judge(store, guarantee, transactions, STEPS).unwrap();
-    let Report::Broken { findings, .. } = report else { panic!("{report:?}") };
-    let sentences = findings[0].sentences(store, |index| format!("T{}", index + 1));
-    format!("not {adjective}: {}\n  {}\n", findings[0].title(), sentences.join("\n  "))
 }
