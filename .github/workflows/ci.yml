@@ -29,7 +29,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # A pull request is checked out as a merge, whose first parent is the base. Some checks need the last releases.
+          # A pull request is checked out as a merge, whose first parent is the base. Some checks need the last release.
           fetch-depth: 0
       - run: rustup toolchain install stable --profile minimal --component rustfmt --component clippy
       - run: rustup default stable

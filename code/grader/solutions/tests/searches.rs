@@ -90,7 +90,7 @@ fn what_it_finds_is_an_ordinary_run_within_the_model() {
     for run in [&run, &small] {
         assert_eq!(excuse(&scenario, run, Kind::Safety), Ok(None));
     }
-    // Timers are late only at slow nodes, and never in the runs of earlier releases.
+    // Timers are late only at slow nodes, and never in runs of versions 1 and 2.
     let trace = |run: &Run| run.played_trace(&scenario).unwrap();
     let punctual = Run { script: Script { faults: None, ..run.script.clone() }, ..run.clone() };
     assert_ne!(trace(&run), trace(&Run { version: 2, ..run.clone() }));

@@ -62,7 +62,7 @@ impl Grading<'_> {
     fn look_up<'a>(&self, owner: &str, choice: Choice<'a>) -> Outcome<'a> {
         let inputs = match &choice.solution {
             Ok(solution) => self.settings.key(&solution.source),
-            // Earlier releases named the folder after the note without its advice.
+            // A stored folder of version 1 may be named after the note without its advice.
             Err(reason) if reason.starts_with(NO_CODE) => NO_CODE.into(),
             Err(reason) => reason.clone(),
         };

@@ -12,7 +12,7 @@ use templates::{TEMPLATES, Template};
 
 /// The code that students get with a project.
 pub(super) struct Handouts {
-    /// The fingerprints of the files to fill in, in this notebook and in earlier releases.
+    /// The fingerprints of the files to fill in, in this notebook and in the releases.
     starters: BTreeSet<String>,
     pub(super) worked: Worked,
 }
