@@ -38,8 +38,7 @@ impl Folders {
         let output = metadata.args(["--no-deps", "--format-version=1"]).output().ok()?;
         let report = String::from_utf8_lossy(&output.stdout);
         let target = path_in(&report, "target_directory")?;
-        // Before Cargo 1.91, there is only one folder.
-        let build = path_in(&report, "build_directory").unwrap_or_else(|| target.clone());
+        let build = path_in(&report, "build_directory")?;
         Some(Self { target, build })
     }
 }

@@ -1,6 +1,6 @@
 //! Reads the settings directly from book.toml, without mdBook.
 
-use std::{env, fs};
+use std::env;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
@@ -37,7 +37,7 @@ fn text(project: &Project, table: &str, key: &str) -> Result<Option<String>> {
 }
 
 fn read(project: &Project) -> Result<toml::Table> {
-    let text = fs::read_to_string(project.root().join("book.toml")).context("book.toml")?;
+    let text = shell::read_text(project.root().join("book.toml")).context("book.toml")?;
     text.parse().context("book.toml")
 }
 

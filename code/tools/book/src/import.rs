@@ -213,6 +213,7 @@ impl Import<'_> {
     }
 }
 
+/// Reads SUMMARY.md with its byte order mark, so that [`change_summary`] keeps it.
 fn read_summary(project: &Project) -> Result<String> {
     fs::read_to_string(project.src().join("SUMMARY.md")).context("src/SUMMARY.md")
 }

@@ -40,7 +40,7 @@ pub(crate) fn saved_like(text: &str, manifest: &DocumentMut) -> String {
         fixed = fixed.replace("\r\n", "\n").replace('\n', "\r\n");
     }
     let mark = if text.starts_with('\u{feff}') { "\u{feff}" } else { "" };
-    format!("{mark}{}", fixed.trim_start_matches('\u{feff}'))
+    format!("{mark}{}", shell::without_mark(&fixed))
 }
 
 /// Replaces the folder `old` in every `path` that leads to it or below it.

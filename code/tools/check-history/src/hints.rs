@@ -6,7 +6,7 @@ use histories::formats::{Format, FormatError, Text};
 
 /// Returns the cause of this error in the file, or the error itself.
 pub(crate) fn cause(error: FormatError, bytes: &[u8], options: &Options) -> FormatError {
-    let text = String::from_utf8_lossy(bytes);
+    let (text, _) = shell::decode_lossy(bytes);
     let lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty());
     let has_event = |bytes| Text::of(bytes, None).is_ok_and(|it| it.events().next().is_ok());
     let symptoms = ["resembles an event", "holds no operation", "an event is a map"];

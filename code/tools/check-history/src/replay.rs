@@ -79,5 +79,5 @@ fn read(file: &Path) -> anyhow::Result<Recording> {
         bytes = plain;
     }
     ensure!(bytes.len() as u64 <= BYTES, "it has more than {} MiB", BYTES >> 20);
-    Recording::read(shell::decode(bytes)?.as_bytes()).map_err(anyhow::Error::msg)
+    Recording::read(shell::decode(&bytes)?.as_bytes()).map_err(anyhow::Error::msg)
 }

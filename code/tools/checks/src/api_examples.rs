@@ -13,7 +13,7 @@ pub(crate) fn check(project: &Project, externs: &Externs) -> Result<Report> {
     let mut tests = String::new();
     for file in sources_below(&project.code().join("src"))? {
         let name = project.name_of(&file).replace(|c: char| !c.is_ascii_alphanumeric(), "_");
-        for (number, example) in (1..).zip(examples(&fs::read_to_string(&file)?)) {
+        for (number, example) in (1..).zip(examples(&shell::read_text(&file)?)) {
             tests += &format!("#[test]\nfn {name}_{number}() {{\n{example}}}\n");
         }
     }

@@ -7,7 +7,6 @@ mod snapshot;
 mod typing;
 
 use std::collections::BTreeMap;
-use std::fs;
 
 use anyhow::{Context as _, Result};
 use front::course::{EXERCISES_OF_THE_COURSE, is_of_the_course};
@@ -59,7 +58,7 @@ pub(crate) fn check(project: &Project) -> Result<CheckResult> {
     for number in 1..=EXERCISES_OF_THE_COURSE {
         commands.entry(format!("cargo book exercise {number}")).or_insert("README.md");
     }
-    let text = fs::read_to_string(project.root().join(FILE)).context(FILE)?;
+    let text = shell::read_text(project.root().join(FILE)).context(FILE)?;
     let mut table: BTreeMap<String, Vec<Entry>> = toml::from_str(&text).context(FILE)?;
     let entries = table.remove("command").unwrap_or_default();
     let terminal = Terminal::new(project)?;

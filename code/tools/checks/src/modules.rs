@@ -57,7 +57,7 @@ fn files(project: &Project) -> BTreeSet<String> {
     let is_own =
         |name: &str| name.strip_suffix(".rs").is_some_and(|it| !OF_THE_COURSE.contains(&it));
     let own = entries.filter(|it| is_own(&it.file_name().to_string_lossy())).map(|it| it.path());
-    let own = own.filter(|file| fs::read_to_string(file).is_ok_and(|text| text.contains("test]")));
+    let own = own.filter(|file| shell::read_text(file).is_ok_and(|text| text.contains("test]")));
     own.map(|file| project.name_of(&file)).collect()
 }
 
@@ -65,7 +65,7 @@ fn files(project: &Project) -> BTreeSet<String> {
 fn with_tests(project: &Project) -> Result<BTreeSet<(String, &'static str)>> {
     let (library, mut found) = (project.code().join("src"), BTreeSet::new());
     for file in sources_below(&library)? {
-        let text = fs::read_to_string(&file).with_context(|| project.name_of(&file))?;
+        let text = shell::read_text(&file).with_context(|| project.name_of(&file))?;
         let folder = file.strip_prefix(&library)?.iter().next().unwrap_or_default();
         let is_crate = library.join(folder).join("Cargo.toml").is_file();
         let package = if is_crate { &folder.to_string_lossy() } else { "distsys" };

@@ -3,7 +3,6 @@
 //! The pseudocode is a comment in the algorithm's source file, between anchors whose names begin with `pseudocode`.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
@@ -23,7 +22,7 @@ const END: &str = "ANCHOR_END: pseudocode";
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let mut problems: Vec<_> =
         ALGORITHMS.iter().filter_map(|it| missing(project, pages, it)).collect();
-    let read = |path: &Path| fs::read_to_string(path).with_context(|| project.name_of(path));
+    let read = |path: &Path| shell::read_text(path).with_context(|| project.name_of(path));
     for topic in front::names::topics(project).known {
         let files = sources_below(&project.code().join("src/algorithms").join(&topic))?;
         let texts = files.iter().map(|file| read(file)).collect::<Result<Vec<_>>>()?;

@@ -150,7 +150,7 @@ fn lines(project: &Project, inputs: &BTreeSet<String>) -> Vec<String> {
 /// Returns the hash of a file. Comments do not count in Rust and TOML; any other file is data, and is embedded whole.
 fn hash(project: &Project, file: &str, packages: &Packages<'_>) -> String {
     let Ok(bytes) = fs::read(project.root().join(file)) else { return ABSENT.to_owned() };
-    let text = String::from_utf8_lossy(&bytes);
+    let (text, _) = shell::decode_lossy(&bytes);
     match file.rsplit('.').next() {
         Some("rs") => code_hash::of_rust(&text),
         Some("toml") => match text.parse::<toml::Table>() {

@@ -3,6 +3,8 @@
 use std::ffi::OsString;
 use std::fs;
 
+use strsim::levenshtein;
+
 use crate::course::RUNS;
 use crate::project::{Project, list_files};
 use crate::{examples, exercise};
@@ -32,7 +34,9 @@ impl Names {
         if known.iter().any(|name| name == typed) || further.contains(&format!("{typed:?}")) {
             return Ok(());
         }
-        let distances = known.iter().map(|name| (distance(name, typed), name));
+        let lowercase = typed.to_lowercase();
+        let distances =
+            known.iter().map(|name| (levenshtein(&name.to_lowercase(), &lowercase), name));
         let advice = match distances.min().filter(|(edits, _)| *edits <= typed.len().div_ceil(3)) {
             Some((_, name)) => format!("; did you mean {name:?}?"),
             None => format!("; there are {}", known.join(", ")),
@@ -119,23 +123,7 @@ fn listed_in(kind: &'static str, help: &str) -> Names {
 fn sources(project: &Project, folder: &str) -> String {
     let mut files = Vec::new();
     list_files(&project.code().join(folder), &mut files);
-    files.iter().filter_map(|(path, ..)| fs::read_to_string(path).ok()).collect()
-}
-
-/// Returns the number of characters that must be inserted, removed or replaced to turn one name into the other. Case
-/// does not count.
-fn distance(name: &str, typed: &str) -> usize {
-    let name: Vec<_> = name.to_lowercase().chars().collect();
-    let mut row: Vec<_> = (0..=name.len()).collect();
-    for letter in typed.to_lowercase().chars() {
-        let above = row.clone();
-        row[0] += 1;
-        for (i, other) in name.iter().enumerate() {
-            let replaced = above[i] + usize::from(*other != letter);
-            row[i + 1] = replaced.min(above[i + 1] + 1).min(row[i] + 1);
-        }
-    }
-    row[name.len()]
+    files.iter().filter_map(|(path, ..)| shell::read_text(path).ok()).collect()
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! The seed that a teacher has set for all exercises, in `DISTSYS_SEED` or else in book.toml.
 
 use std::env;
-use std::fs;
 use std::process::{Command, Stdio};
 
 use crate::compile::compile;
@@ -14,7 +13,7 @@ pub(crate) fn seed(project: &Project) -> Result<Option<String>, String> {
     let seed = match in_environment {
         Some(seed) => Some(seed),
         None => {
-            let text = fs::read_to_string(project.root().join("book.toml"));
+            let text = shell::read_text(project.root().join("book.toml"));
             match in_book(&text.map_err(|error| format!("book.toml: {error}"))?) {
                 Ok(seed) => seed,
                 Err(Unclear) => ask_the_tool(project)?,

@@ -1,4 +1,4 @@
-//! The tags and comments of HTML.
+//! The tags, comments and text of HTML.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -80,6 +80,36 @@ pub fn attributes(html: &str, names: &[&str]) -> Vec<String> {
     in_html(html).iter().flat_map(|(token, _)| token.values(names)).collect()
 }
 
+/// Returns a text as HTML, for the content of an element or the value of an attribute.
+pub fn escaped(text: &str) -> String {
+    let mut html = String::new();
+    // Writing to a string cannot fail.
+    let _ = pulldown_cmark_escape::escape_html(&mut html, text);
+    html
+}
+
+/// Returns the text that a reader sees of some HTML, with a space for each tag and comment.
+pub fn text(html: &str) -> String {
+    let mut emitter = DefaultEmitter::<usize>::new_with_span();
+    emitter.naively_switch_states(true);
+    let (mut text, mut is_shown) = (String::new(), true);
+    for token in Tokenizer::new_with_emitter(html, emitter).flatten() {
+        match token {
+            html5gum::Token::String(piece) if is_shown => text += &String::from_utf8_lossy(&piece),
+            html5gum::Token::String(_) | html5gum::Token::Error(_) => {}
+            // The next tag after these is always their end.
+            html5gum::Token::StartTag(tag) if matches!(&tag.name[..], b"script" | b"style") => {
+                is_shown = false;
+            }
+            _ => {
+                is_shown = true;
+                text.push(' ');
+            }
+        }
+    }
+    text
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -89,6 +119,13 @@ mod tests {
         let html = "<a class=\"x\" HREF='y.md?a&amp;b'><img\nsrc=z.png data-src=\"no\">";
         assert_eq!(attributes(html, &["href", "src"]), ["y.md?a&b", "z.png"]);
         assert_eq!(attributes("<svg height=\"1\" width=\"2\">", &["width", "height"]), ["2", "1"]);
+    }
+
+    #[test]
+    fn text_has_its_entities_decoded_and_lacks_scripts() {
+        let html = "<p>a&nbsp;&rarr;&#x27;</p><script>'<b>no'</script>&amp;lt;<!-- no -->";
+        assert_eq!(text(html), " a\u{a0}→'  &lt; ");
+        assert_eq!(text(&escaped("<a href=\"b\"> & 'c'")), "<a href=\"b\"> & 'c'");
     }
 
     #[test]

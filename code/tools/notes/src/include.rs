@@ -12,7 +12,6 @@ mod tests;
 mod verdict;
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 
 use front::project::{Project, clean};
@@ -71,7 +70,7 @@ impl Expanded {
             number,
             is_hidden: false,
         };
-        let text = page.text.trim_start_matches('\u{feff}');
+        let text = &page.text;
         let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
         let folder = page.path.parent().unwrap_or(Path::new(""));
         writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
@@ -184,7 +183,7 @@ impl Writer<'_> {
         let path = source.folder.join(name);
         let file = self.project.name_of(&clean(&path));
         self.expanded.read.insert(file.clone());
-        let text = match fs::read_to_string(clean(&path)) {
+        let text = match shell::read_text(clean(&path)) {
             Ok(text) => text,
             Err(error) => {
                 self.report(place, format!("cannot include {name}: {error}"));

@@ -1,6 +1,5 @@
 //! The files of the pages.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result, bail};
@@ -27,11 +26,11 @@ impl Page {
     /// Reads the page at `path`.
     pub fn read(project: &Project, path: &Path) -> Result<Self> {
         let name = project.name_of(path);
-        let text = fs::read_to_string(path).with_context(|| name.clone())?;
+        let text = shell::read_text(path).with_context(|| name.clone())?;
         Ok(Self {
             name,
             path: path.to_path_buf(),
-            text: text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"),
+            text: text.replace("\r\n", "\n").replace('\r', "\n"),
         })
     }
 

@@ -85,7 +85,7 @@ pub(crate) fn file_at(from: &str, address: &str) -> String {
 /// Returns the text of a file that may be a page or a part of one. Pictures and the like would take minutes to parse.
 pub fn text_in(file: &Path) -> Option<String> {
     fs::metadata(file).ok().filter(|it| it.len() <= LARGEST)?;
-    let text = shell::read_text(file)
-        .or_else(|_| fs::read(file).map(|it| String::from_utf8_lossy(&it).into_owned()));
-    text.ok().filter(|text| !text.contains('\0'))
+    let bytes = fs::read(file).ok()?;
+    let (text, _) = shell::decode_lossy(&bytes);
+    (!text.contains('\0')).then(|| text.into_owned())
 }

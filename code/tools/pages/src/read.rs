@@ -95,7 +95,7 @@ impl<'a> Reader<'a> {
         path: &str,
         content: Option<&str>,
     ) -> Result<(Document, Vec<Problem>)> {
-        let page = match content.map(|content| content.replace("\r\n", "\n")) {
+        let page = match content.map(|it| shell::without_mark(it).replace("\r\n", "\n")) {
             None => self.page(path)?.published.clone(),
             Some(content) if self.vault.lists(path) => {
                 self.published(&with_text(&self.page(path)?.whole, &content))?.0

@@ -17,7 +17,6 @@ mod widen;
 mod write;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
@@ -89,8 +88,8 @@ impl Sources {
         for (path, ..) in
             files.into_iter().filter(|(path, ..)| path.extension() == Some("rs".as_ref()))
         {
-            let text = fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-            self.texts.insert(path, text.trim_start_matches('\u{feff}').to_owned());
+            let text = shell::read_text(&path).with_context(|| path.display().to_string())?;
+            self.texts.insert(path, text);
         }
         Ok(())
     }

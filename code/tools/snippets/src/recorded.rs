@@ -7,7 +7,6 @@
 pub mod fresh;
 
 use std::collections::BTreeMap;
-use std::fs;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
@@ -32,7 +31,7 @@ pub type Recordings = BTreeMap<String, Recording>;
 
 /// Reads the file. Without one, nothing is recorded.
 pub fn read(project: &Project) -> Result<Recordings> {
-    let Ok(text) = fs::read_to_string(project.root().join(FILE)) else {
+    let Ok(text) = shell::read_text(project.root().join(FILE)) else {
         return Ok(Recordings::new());
     };
     let recording = |(hash, value): (&String, &Value)| {

@@ -387,7 +387,7 @@ fn place_of_output(page: &Document, fence: &Fence) -> (usize, &'static str) {
 
 /// Returns an output as one line of HTML. It begins with a comment, so that Markdown ends the block with that line.
 fn shown(label: &str, output: &str) -> String {
-    let text = output.trim_end().replace('&', "&amp;").replace('<', "&lt;").replace('\n', "&#10;");
+    let text = notes::html::escaped(output.trim_end()).replace('\n', "&#10;");
     format!(
         "<!-- output --><div class=\"recorded\"><p class=\"quiet-note\">{label}:</p>\
          <pre><code class=\"language-text\">{text}</code></pre></div>"
@@ -488,7 +488,7 @@ mod tests {
         assert!(page.contains(&format!(r#""{hash}":"\u003c/script>""#)), "{page}");
         let page =
             with_buttons(&buttons, "```rust,editable\nprint!(\"</script>\");\n```\n# Next\n");
-        assert!(page.contains(">&lt;/script></code></pre></div>\n# Next"), "{page}");
+        assert!(page.contains(">&lt;/script&gt;</code></pre></div>\n# Next"), "{page}");
         assert_eq!(Document::of(&page).headings().len(), 1);
         let edited = "```rust,editable\nprint!(\"2\");\n```\n";
         assert!(with_buttons(&buttons, edited).starts_with(&format!("{edited}\n")));

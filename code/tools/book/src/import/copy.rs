@@ -83,7 +83,7 @@ fn is_due(import: &mut Import<'_>, file: &str, new: &str, hashes: &mut Hashes) -
 fn replace(import: &mut Import<'_>, file: &str) -> Result<()> {
     let (to, page) = (import.copy(file), import.below_src(file));
     let title = || {
-        fs::read_to_string(&to).ok().filter(|_| is_page(file)).map(|text| tree::title(&page, &text))
+        shell::read_text(&to).ok().filter(|_| is_page(file)).map(|text| tree::title(&page, &text))
     };
     let (is_new, old_title) = (!to.exists(), title());
     write_copy(&import.from.join(file), &to)?;

@@ -19,9 +19,9 @@ pub(super) fn bytes(file: &Path) -> Result<Vec<u8>> {
 /// Returns the contents that a file's copy gets.
 pub(super) fn for_copy(file: &Path) -> Result<Vec<u8>> {
     let bytes = bytes(file)?;
-    let text =
-        str::from_utf8(&bytes).ok().filter(|_| file.extension().is_some_and(|end| end == "md"));
-    Ok(text.and_then(without_comments).map_or(bytes, String::into_bytes))
+    let is_page = file.extension().is_some_and(|end| end == "md");
+    let text = is_page.then(|| shell::decode(&bytes).ok()).flatten();
+    Ok(text.as_deref().and_then(without_comments).map_or(bytes, String::into_bytes))
 }
 
 /// Returns whether it is unclear where a comment of this page ends.
@@ -65,7 +65,7 @@ fn without_link_comments(page: &Document) -> Document {
 }
 
 fn document(text: &str) -> Document {
-    Document::of(&with_line_feeds(text.trim_start_matches('\u{feff}')))
+    Document::of(&with_line_feeds(text))
 }
 
 #[cfg(test)]

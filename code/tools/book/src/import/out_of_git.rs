@@ -1,7 +1,6 @@
 //! Keeps from git what an import has held back: the pages, their files, and their names. All paths are relative to `src/`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::Path;
 
 use anyhow::{Error, Result};
@@ -134,7 +133,7 @@ fn public_pages(project: &Project, names: &mut Names) -> Result<Vec<String>> {
     for page in listed_pages(project).map_err(Error::msg)? {
         let name = format!("src/{page}");
         if !is_of_the_course(&name)
-            && let Ok(text) = fs::read_to_string(project.src().join(&page))
+            && let Ok(text) = shell::read_text(project.src().join(&page))
             && reason_for_page(names, &name, &text)?.is_none()
         {
             pages.push(page);

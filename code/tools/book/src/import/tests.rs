@@ -112,6 +112,21 @@ fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
 }
 
 #[test]
+fn a_byte_order_mark_hides_no_front_matter_title_or_comment() {
+    let encodings: [fn(String) -> Vec<u8>; 2] =
+        [String::into_bytes, |text| text.encode_utf16().flat_map(u16::to_le_bytes).collect()];
+    for encode in encodings {
+        let fixture = notebook(&[]);
+        write(&fixture, "v/a.md", encode("\u{feff}# Café\n\nText %%secret%%\n".into()));
+        write(&fixture, "v/b.md", encode("\u{feff}---\ndraft: true\n---\n".into()));
+        let (_, summary) = import(&fixture, "v");
+        assert!(summary.contains("[Café](v/a.md)") && !summary.contains("b.md"), "{summary}");
+        let copy = fs::read_to_string(fixture.project().src().join("v/a.md")).unwrap();
+        assert!(copy.starts_with("# Café") && !copy.contains("secret"), "{copy}");
+    }
+}
+
+#[test]
 fn a_folder_that_cannot_be_imported_is_refused_with_the_cause() {
     let fixture = notebook(&[("python/a.md", ""), ("pictures/a.png", "")]);
     let project = fixture.project();

@@ -1,7 +1,6 @@
 //! The pages of a folder as a table of contents: their titles, their nesting and their order.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
@@ -45,7 +44,7 @@ pub(super) fn read(
             continue;
         }
         let file = src.join(folder).join(&name);
-        let text = fs::read_to_string(&file);
+        let text = shell::read_text(&file);
         let page = format!("src/{folder}/{name}");
         if let Some(reason) =
             reason_for_page(&mut names, &page, text.as_deref().unwrap_or_default())?
@@ -69,12 +68,7 @@ pub(super) fn read(
             }
             // A table of contents only gives the order.
             None if !public.contains(&name) && can_list(&file) => {}
-            None => pages.push((
-                name,
-                without_comments(&Document::of(text?.trim_start_matches('\u{feff}')))
-                    .text()
-                    .to_owned(),
-            )),
+            None => pages.push((name, without_comments(&Document::of(&text?)).text().to_owned())),
         }
     }
     Ok(node(folder, pages.iter().map(|(name, text)| (&**name, &**text)).collect(), ""))
@@ -82,14 +76,14 @@ pub(super) fn read(
 
 /// Returns whether a file would get a line in SUMMARY.md if it were public.
 pub(super) fn can_list(file: &Path) -> bool {
-    let text = fs::read_to_string(file).ok();
+    let text = shell::read_text(file).ok();
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     obstacle(file, text.as_deref()).is_none() && !is_contents(&name, &text.unwrap_or_default())
 }
 
 /// Returns the reason why a file cannot be a page, if there is one.
 pub(super) fn obstacle_in(file: &Path) -> Option<&'static str> {
-    obstacle(file, fs::read_to_string(file).ok().as_deref())
+    obstacle(file, shell::read_text(file).ok().as_deref())
 }
 
 fn obstacle(file: &Path, text: Option<&str>) -> Option<&'static str> {
@@ -156,7 +150,7 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
 pub(super) fn title(page: &str, text: &str) -> String {
     let mut names = page.trim_end_matches(".md").rsplit('/');
     let name = names.find(|name| !["index", "readme"].contains(&&*name.to_lowercase()));
-    let text = without_comments(&Document::of(text.trim_start_matches('\u{feff}')));
+    let text = without_comments(&Document::of(text));
     leaf(name.unwrap_or(page), Some((page.into(), text.text()))).title
 }
 

@@ -1,7 +1,6 @@
 //! Rebuilds pages when their sources change: first the edited ones, then all.
 
 use std::cell::Cell;
-use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
@@ -83,7 +82,7 @@ fn show_first(root: &Path, builder: &Builder, pages: &[String]) {
 
 /// Returns the first page in SUMMARY.md, which mdBook also writes to index.html.
 fn first_page(root: &Path) -> Option<String> {
-    let summary = fs::read_to_string(root.join("src/SUMMARY.md")).ok()?;
+    let summary = shell::read_text(root.join("src/SUMMARY.md")).ok()?;
     let (_, rest) = summary.split_once("](")?;
     Some(rest.split_once(')')?.0.trim_start_matches("./").to_owned())
 }
@@ -107,7 +106,7 @@ fn edited(root: &Path, before: &Snapshot, now: &Snapshot) -> Option<Vec<String>>
         return None;
     }
     for page in now.paths().filter(|path| !code.is_empty() && is_page(path)) {
-        let text = fs::read_to_string(page).unwrap_or_default();
+        let text = shell::read_text(page).unwrap_or_default();
         let mut names = code.iter().filter_map(|path| path.file_stem()?.to_str());
         let is_shown = |name| {
             [format!("{name}.rs"), format!("#run {name}")].iter().any(|it| text.contains(it))

@@ -52,7 +52,7 @@ impl<'a> Choice<'a> {
         let solution = choose(&last.collect::<Vec<_>>(), handouts);
         let rust = solution.iter().filter(|it| it.source.language == Language::Rust);
         let files = rust.flat_map(|it| it.source.files.values());
-        let code: String = files.map(|it| String::from_utf8_lossy(it) + "\n").collect();
+        let code: String = files.map(|it| shell::decode_lossy(it).0 + "\n").collect();
         let borrowed = handouts.worked.used_in(&code);
         let choice =
             Choice { submission, solution, remarks: String::new(), borrowed, attempts, handouts };

@@ -26,7 +26,7 @@ impl<'a> Code<'a> {
         let name = without_text_suffix(name);
         let stem = COPY_SUFFIX.replace(without_extension(name), "");
         let name = format!("{stem}.{}", extension(name));
-        let text = String::from_utf8_lossy(bytes);
+        let (text, _) = shell::decode_lossy(bytes);
         Some(Code { path: &entry.path, name, language, bytes, text })
     }
 

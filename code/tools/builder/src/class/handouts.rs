@@ -35,8 +35,8 @@ impl Handouts {
 
 /// Returns a fingerprint that ignores white space and a byte order mark, which editors change unasked.
 fn without_layout(file: &[u8]) -> String {
-    let file = file.strip_prefix("\u{feff}".as_bytes()).unwrap_or(file);
-    fingerprint(file.iter().copied().filter(|it| !it.is_ascii_whitespace()).collect::<Vec<_>>())
+    let (text, _) = shell::decode_lossy(file);
+    fingerprint(text.split_ascii_whitespace().collect::<String>())
 }
 
 /// Returns the project of the majority, among the submissions that name a scenario or a service.

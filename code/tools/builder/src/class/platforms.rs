@@ -84,7 +84,8 @@ fn student_in(found: &Captures) -> Student {
 
 /// Returns the student whom a receipt of Blackboard names.
 pub(super) fn blackboard_student(receipt: &[u8]) -> Option<Student> {
-    Some(student_in(&RECEIPT.captures(String::from_utf8_lossy(receipt).lines().next()?)?))
+    let (receipt, _) = shell::decode_lossy(receipt);
+    Some(student_in(&RECEIPT.captures(receipt.lines().next()?)?))
 }
 
 /// Returns the login in the name of a repository that `gh classroom clone student-repos` has put into this folder.
@@ -97,7 +98,8 @@ pub(super) type Groups = BTreeMap<String, Vec<Student>>;
 
 /// Parses Gradescope's metadata.
 pub(super) fn gradescope_groups(metadata: &[u8]) -> Option<Groups> {
-    let documents = YamlLoader::load_from_str(&String::from_utf8_lossy(metadata)).ok()?;
+    let (metadata, _) = shell::decode_lossy(metadata);
+    let documents = YamlLoader::load_from_str(&metadata).ok()?;
     let mut groups = Groups::new();
     for (folder, submission) in documents.first()?.as_hash()? {
         if let Some(members) = submission[":submitters"].as_vec().filter(|it| !it.is_empty()) {

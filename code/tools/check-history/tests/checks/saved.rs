@@ -32,8 +32,6 @@ fn encodings_and_line_ends_make_no_difference() {
             marked.clone().into_bytes(),
             utf16(&marked, u16::to_le_bytes),
             utf16(&marked, u16::to_be_bytes),
-            utf16(text, u16::to_le_bytes),
-            utf16(text, u16::to_be_bytes),
             text.replace('\n', "\r\n").into_bytes(),
             text.replace('\n', "\r").into_bytes(),
             format!("{} ", text.trim_end()).into_bytes(),
@@ -77,7 +75,8 @@ fn what_is_packed_or_in_another_encoding_is_named() {
             b"0 :invoke :write \"caf\xe9\"",
             "line 1: this line is not UTF-8 text: save the file as UTF-8",
         ),
-        (b"\xff\xfe0\0 ", "line 1: the file ends within a character of UTF-16"),
+        (b"0\0 \0", "line 1: this line is not UTF-8 text: save the file as UTF-8"),
+        (b"\xff\xfe0\0 ", "line 1: this line is not UTF-8 text: save the file as UTF-8"),
     ] {
         assert_eq!(judged(bytes), (format!("error: -, {reason}\n"), 3));
     }

@@ -121,7 +121,8 @@ impl Exercises {
 /// Returns the text of a page below `src/`. A page that cannot be read counts as empty, because
 /// mdBook reports it, and it must not keep a reader from running an exercise.
 pub(super) fn text_of(project: &Project, page: &str) -> String {
-    String::from_utf8_lossy(&fs::read(project.src().join(page)).unwrap_or_default()).into_owned()
+    let bytes = fs::read(project.src().join(page)).unwrap_or_default();
+    shell::decode_lossy(&bytes).0.into_owned()
 }
 
 #[cfg(test)]

@@ -1,7 +1,9 @@
 //! As much of Markdown as the outline of the course needs: the lines outside code, and headings.
 //!
-//! This package has no dependencies, so it cannot use mdBook's parser. A test of the package `book`
-//! compares the two.
+//! Every command waits for this package, and mdBook's parser would take seconds to compile. A test
+//! of the package `book` compares the two.
+
+use percent_encoding::percent_decode_str;
 
 /// Heading of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +30,7 @@ pub(crate) fn prose(text: &str) -> Vec<(usize, &str)> {
 
 /// Returns the number of lines of a page's front matter, which begins with a key of YAML or TOML.
 pub fn front_matter(text: &str) -> usize {
-    let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_end);
+    let mut lines = text.lines().map(str::trim_end);
     let Some(rule @ ("---" | "+++")) = lines.next() else { return 0 };
     let Some(length) = lines.clone().position(|line| line == rule || line == "...") else {
         return 0;
@@ -61,9 +63,7 @@ fn classified(text: &str) -> Vec<(usize, &str, bool)> {
     let (mut fence, mut raw): (Option<&str>, Option<&str>) = (None, None);
     // The column at which the text of the open list item begins.
     let mut margin = 0;
-    for (number, line) in
-        (1..).zip(text.trim_start_matches('\u{feff}').lines()).skip(front_matter(text))
-    {
+    for (number, line) in (1..).zip(text.lines()).skip(front_matter(text)) {
         let mut content = line.trim_start();
         let column = column_of(content, line);
         if column < margin && !content.is_empty() {
@@ -168,15 +168,7 @@ pub fn plain(markdown: &str) -> String {
 
 /// Decodes the `%20` and similar escapes of an address.
 pub fn decoded(address: &str) -> String {
-    let mut parts = address.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        match part.get(..2).and_then(|code| u8::from_str_radix(code, 16).ok()) {
-            Some(byte) => bytes.extend([byte].iter().chain(&part.as_bytes()[2..])),
-            None => bytes.extend(b"%".iter().chain(part.as_bytes())),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(address).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -185,7 +177,7 @@ mod tests {
 
     #[test]
     fn headings_in_code_and_comments_do_not_count() {
-        let text = "\u{feff}# One #\r\n\n````md\n```\n# No\n```\n````\n<!--\n# No\n```\n-->\n\
+        let text = "# One #\r\n\n````md\n```\n# No\n```\n````\n<!--\n# No\n```\n-->\n\
                     - ```\n  # No\n  ```\n\n    # No\n\nTwo {#b .c}\n---\n```x``` y\n##\tC#  \n";
         let found = headings(text);
         let texts: Vec<_> = found.iter().map(|it| (it.line, it.level, &*it.text)).collect();

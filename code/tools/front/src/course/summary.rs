@@ -1,7 +1,6 @@
 //! Reads SUMMARY.md. It belongs to the notebook's owner, and only `cargo book import` changes it.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 
 use super::markdown::{decoded, headings, list_item, plain, prose};
@@ -52,7 +51,7 @@ impl Entry {
 /// Reads the table of contents, with the pages that the `project` adds and without those that it
 /// leaves out.
 pub fn contents(project: &Project) -> Result<Vec<Item>, String> {
-    let text = fs::read_to_string(project.src().join("SUMMARY.md"));
+    let text = shell::read_text(project.src().join("SUMMARY.md"));
     let mut items = parse(&text.map_err(|error| format!("src/SUMMARY.md: {error}"))?)?;
     if !project.added().is_empty() {
         items.push(Item::Part("Held back".into()));
@@ -232,7 +231,7 @@ mod tests {
 
     #[test]
     fn entries_are_nested_and_numbered_as_in_the_sidebar() {
-        let text = "\u{feff}# Summary\r\n[A](./a.md)\r\n\n* [B]()\n\t* [C `x`](<c d.md>) \n\
+        let text = "# Summary\r\n[A](./a.md)\r\n\n* [B]()\n\t* [C `x`](<c d.md>) \n\
                     \t\t1. [D](d%20(1).md \"title\")\n<!--\n- [No](no.md)\n-->\n\t* [E](e.md)\n\n\
                     # Part\n\n- [F<!-- no -->](f.md)\n - [G](g.md)\n\n---\n[H](h.md)\n";
         let items = parse(text).unwrap();

@@ -27,7 +27,7 @@ pub struct FrontMatter {
 impl FrontMatter {
     /// Reads the front matter at the start of a page's text.
     pub fn of(text: &str) -> Self {
-        let text = &with_line_feeds(text.trim_start_matches('\u{feff}'));
+        let text = &with_line_feeds(text);
         let mut read = Self::between_rules(text);
         read.properties.extend(of_logseq(text.lines().skip(read.lines)));
         // Hugo also reads JSON, which is YAML too.
@@ -229,9 +229,8 @@ mod tests {
     fn is_private(block: &str) -> Option<bool> {
         let [unix, windows, mac] =
             [("", "\n"), ("\u{feff}", "\r\n"), ("", "\r")].map(|(mark, end)| {
-                FrontMatter::of(&format!("{mark}---\n{block}\n---\nText\n").replace('\n', end))
-                    .is_private()
-                    .ok()
+                let saved = format!("{mark}---\n{block}\n---\nText\n").replace('\n', end);
+                FrontMatter::of(&shell::decode(saved.as_bytes()).unwrap()).is_private().ok()
             });
         assert_eq!([unix; 2], [windows, mac], "{block}");
         unix

@@ -27,7 +27,7 @@ pub fn current(project: &Project) -> Result<String> {
 /// Writes the stamp. Returns whether that has changed it.
 pub fn bless(project: &Project) -> Result<bool> {
     let (file, text) = (project.root().join(FILE), current(project)?);
-    if fs::read_to_string(&file).is_ok_and(|old| old.lines().eq(text.lines())) {
+    if shell::read_text(&file).is_ok_and(|old| old.lines().eq(text.lines())) {
         return Ok(false);
     }
     fs::write(file, text).map(|()| true).context(FILE)
@@ -35,7 +35,7 @@ pub fn bless(project: &Project) -> Result<bool> {
 
 /// Returns the files of the course's library, from the root of the notebook.
 pub(crate) fn all(project: &Project) -> Vec<String> {
-    let stamp = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();
+    let stamp = shell::read_text(project.root().join(FILE)).unwrap_or_default();
     stamp
         .lines()
         .filter_map(|line| Some(format!("{LIBRARY}/{}", line.rsplit_once(' ')?.0)))
@@ -44,7 +44,7 @@ pub(crate) fn all(project: &Project) -> Vec<String> {
 
 /// Returns the files that differ from the stamp, from the root of the notebook. New files do not count.
 pub fn edited(project: &Project) -> Vec<String> {
-    let stamp = fs::read_to_string(project.root().join(FILE)).unwrap_or_default();
+    let stamp = shell::read_text(project.root().join(FILE)).unwrap_or_default();
     let edited = |old: &str| {
         let (path, _) = old.rsplit_once(' ')?;
         (line(project, path) != old).then(|| format!("{LIBRARY}/{path}"))
@@ -53,7 +53,7 @@ pub fn edited(project: &Project) -> Vec<String> {
 }
 
 fn line(project: &Project, path: &str) -> String {
-    let text = fs::read_to_string(project.root().join(LIBRARY).join(path));
+    let text = shell::read_text(project.root().join(LIBRARY).join(path));
     stamp::line(path, &text.unwrap_or_default())
 }
 

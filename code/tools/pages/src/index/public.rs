@@ -28,7 +28,6 @@ pub mod uncommitted;
 pub(crate) mod uses;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
 use anyhow::{Error, Result};
 use front::course::{is_of_the_course, listed_pages};
@@ -98,7 +97,7 @@ impl Publication {
         for page in listed_pages(project).map_err(Error::msg)? {
             let name = format!("src/{page}");
             // Whoever reads the page next reports that it is missing.
-            let text = fs::read_to_string(project.root().join(&name)).unwrap_or_default();
+            let text = shell::read_text(project.root().join(&name)).unwrap_or_default();
             let reason = reason_for_page(names, &name, &text)?;
             if reason == Some(Reason::FrontMatter) {
                 doubts.extend(doubts::of_front_matter(&name, &text));

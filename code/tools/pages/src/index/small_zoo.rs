@@ -1,7 +1,5 @@
 //! Spares a reader's tests the mutants that they do not play.
 
-use std::fs;
-
 use front::project::Project;
 use front::{examples, owner};
 
@@ -13,14 +11,14 @@ use super::originals;
 /// anyway, so with them it would only cost time.
 pub fn option(project: &Project) -> Option<&'static str> {
     let folder = project.root().join(owner::FOLDER);
-    let manifest = fs::read_to_string(folder.join("Cargo.toml")).ok()?;
+    let manifest = shell::read_text(folder.join("Cargo.toml")).ok()?;
     let has_examples = !examples::own(project).is_empty()
         || examples::all(project).iter().any(|(_, file)| file.starts_with(&folder));
     let mut files = Vec::new();
     shell::list_files(&folder, &mut files);
     // `notebook` has the functions that play a mutant by its name.
     let may_play_mutants = files.iter().any(|(file, ..)| {
-        let text = fs::read_to_string(file).unwrap_or_default();
+        let text = shell::read_text(file).unwrap_or_default();
         text.contains("zoo") || text.contains("notebook::")
     });
     // Cargo accepts the option only for a dependency, and an owner may have removed this one.

@@ -42,6 +42,8 @@ pub(super) fn check_hiding(config: &Value, withheld: &Withheld) -> Result<()> {
 /// Stops at a private page that another preprocessor has added.
 pub(super) fn check_added(project: &Project, page: &str, content: &str) -> Result<()> {
     let name = format!("src/{page}");
+    // It may have added a file as it was saved, and a byte order mark would hide the front matter.
+    let content = shell::without_mark(content);
     Problem::refuse(&doubts::of_page(project, &Document::new(&name, content)))?;
     if reason_for_page(&mut Names::new(project.root()), &name, content)?.is_some() {
         bail!("{name} is private, but another preprocessor has added it to the book");

@@ -2,8 +2,6 @@
 //!
 //! The stamp of the labs has a hash of each source file from which they were compiled.
 
-use std::fs;
-
 use front::project::Project;
 use notes::document::{Document, Edits};
 use snippets::bundle::tokens::without_comments;
@@ -20,7 +18,7 @@ const ALGORITHMS: &str = "code/src/algorithms";
 
 /// Returns whether a file differs from the stamp. A new module in its folder does not count.
 fn is_edited(project: &Project, stamp: &str, path: &str) -> bool {
-    let text = fs::read_to_string(project.root().join(path)).unwrap_or_default();
+    let text = shell::read_text(project.root().join(path)).unwrap_or_default();
     !stamp.contains(&format!("{path} {}", code_hash::of_items(&without_comments(&text))))
 }
 
@@ -34,7 +32,7 @@ pub(super) fn edits(page: &Document, map: &SourceMap, cache: &Cache<'_>) -> Edit
         let used = map.used_by(Key::Recording(id));
         cache.depend_on(&[STAMP, sources::FILE]);
         cache.depend_on(&Vec::from_iter(&used));
-        let Ok(stamp) = fs::read_to_string(project.root().join(STAMP)) else { break };
+        let Ok(stamp) = shell::read_text(project.root().join(STAMP)) else { break };
         let mut edited = used.clone();
         edited.retain(|file| file.starts_with(ALGORITHMS) && is_edited(project, &stamp, file));
         let names: Vec<_> = edited
@@ -73,6 +71,8 @@ fn notice(files: &[String], scenario: Option<&str>) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
     use notes::fixture::Fixture;
     use notes::page::files_below;

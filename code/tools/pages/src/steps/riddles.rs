@@ -1,7 +1,6 @@
 //! The pages of the zoo: a guarantee, a run in which it is broken, and, folded away, the line that is wrong.
 
 use std::collections::BTreeMap;
-use std::fs;
 
 use figures::drawing::escape;
 use front::project::Project;
@@ -46,7 +45,7 @@ impl Texts {
     /// Returns the texts of all mutants, by their names.
     fn read(project: &Project) -> Result<BTreeMap<String, Self>, String> {
         let file =
-            fs::read_to_string(project.root().join(TEXTS)).map_err(|e| format!("{TEXTS}: {e}"))?;
+            shell::read_text(project.root().join(TEXTS)).map_err(|e| format!("{TEXTS}: {e}"))?;
         let texts = |(number, line)| {
             Self::of(line)
                 .ok_or_else(|| format!("{TEXTS}:{number} is no riddle: run `cargo book bless`"))
@@ -79,7 +78,7 @@ struct Picture {
 impl Picture {
     fn read(project: &Project, name: &str) -> Result<Self, String> {
         let svg =
-            fs::read_to_string(project.root().join(name)).map_err(|e| format!("{name}: {e}"))?;
+            shell::read_text(project.root().join(name)).map_err(|e| format!("{name}: {e}"))?;
         Self::of(&svg)
             .ok_or_else(|| format!("{name} does not say what it shows: run `cargo book bless`"))
     }

@@ -22,7 +22,7 @@ pub(super) fn without_solutions(project: &Project, folder: &Path) -> Result<Proj
         let name = project.name_of(file);
         let mut bytes = fs::read(file).with_context(|| name.clone())?;
         if name.starts_with("code/src/") && name.ends_with(".rs") && withheld.has_file(&name) {
-            bytes = undocumented(&String::from_utf8_lossy(&bytes)).into_bytes();
+            bytes = undocumented(&shell::decode_lossy(&bytes).0).into_bytes();
         } else if name == format!("{}/Cargo.toml", owner::FOLDER) {
             bytes = OWN_MANIFEST.into();
         }
@@ -41,9 +41,6 @@ pub(super) fn without_solutions(project: &Project, folder: &Path) -> Result<Proj
 fn undocumented(source: &str) -> String {
     let is_description =
         |line: &&str| ["//!", "///"].iter().any(|mark| line.trim_start().starts_with(mark));
-    let lines = source
-        .trim_start_matches('\u{feff}')
-        .split_inclusive('\n')
-        .filter(|line| !is_description(line));
+    let lines = source.split_inclusive('\n').filter(|line| !is_description(line));
     format!("#![doc(hidden)]\n{}", lines.collect::<String>())
 }

@@ -40,7 +40,7 @@ fn pack_all(nodes: &mut [Node], src: &Path, media: &mut Media) {
 
 /// Adds the file at this address, if the site has it. Its name depends on its content, so a new picture changes its card.
 fn pack(address: &str, src: &Path, media: &mut Media) -> Option<String> {
-    let address = address.replace("&#x27;", "'").replace("&amp;", "&");
+    let address = notes::html::attributes(&format!("<img src=\"{address}\">"), &["src"]).concat();
     let file = clean(&src.join(decoded(address.split(['?', '#']).next()?)));
     if !file.starts_with(src) {
         return None;

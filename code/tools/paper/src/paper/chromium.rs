@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, Result, bail};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use tempfile::TempDir;
 
 /// The environment variable that names the browser, which the browser tests also use.
@@ -102,19 +103,16 @@ fn option(name: &str, value: &Path) -> OsString {
     option
 }
 
+/// The characters that are escaped in the address of a file.
+const ESCAPED: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'/').remove(b':').remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+
 /// Returns the address of a file.
 fn address_of(path: &Path) -> String {
     let path = path.display().to_string().replace('\\', "/");
     // Without the third slash, a drive letter would stand in the place of the host.
-    let mut address = String::from(if path.starts_with('/') { "file://" } else { "file:///" });
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"/:-_.~".contains(&byte) {
-            address.push(char::from(byte));
-        } else {
-            address.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    address
+    let scheme = if path.starts_with('/') { "file://" } else { "file:///" };
+    format!("{scheme}{}", utf8_percent_encode(&path, ESCAPED))
 }
 
 #[cfg(unix)]

@@ -57,17 +57,12 @@ impl Links {
             .split_once("<h1 class=\"menu-title\">")
             .and_then(|(_, rest)| rest.split_once("</h1>"));
         Self {
-            title: safe(&plain(title.map_or("", |(title, _)| title))),
+            title: safe(&notes::html::text(title.map_or("", |(title, _)| title))),
             icon: file("favicon", ".svg").or(file("favicon", ".png")).unwrap_or_default(),
             styles: styles.into_iter().filter_map(|start| file(start, ".css")).collect(),
             highlight: file("highlight", ".js").unwrap_or_default(),
         }
     }
-}
-
-/// Returns the text that some escaped HTML stands for.
-fn plain(escaped: &str) -> String {
-    notes::html::attributes(&format!("<a title=\"{escaped}\">"), &["title"]).concat()
 }
 
 /// Makes a title safe both as HTML and in a string of CSS.

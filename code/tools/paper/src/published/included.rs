@@ -2,7 +2,6 @@
 //! download, or because a listing has it among its hidden lines. These places are known, so short lines are found, too.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use front::course::is_of_the_course;
@@ -48,7 +47,7 @@ impl Included {
         let source = project.src().join(page).with_extension("md");
         let source = if source.exists() { source } else { source.with_file_name("README.md") };
         let (public, secret) = (visible(public), visible(secret));
-        let text = fs::read_to_string(&source).unwrap_or_default();
+        let text = shell::read_text(&source).unwrap_or_default();
         for (file, form, selected) in includes(&source, &text, 0) {
             let file = project.name_of(&file);
             // The course's own pages are public, and the pictures among the golden files are long.
@@ -128,7 +127,7 @@ fn includes(source: &Path, text: &str, depth: usize) -> Vec<(PathBuf, Form, Stri
         };
         let (file, part) = target.split_once(':').unwrap_or((target, ""));
         let file = clean(&source.with_file_name(file));
-        if let Ok(whole) = fs::read_to_string(&file)
+        if let Ok(whole) = shell::read_text(&file)
             && depth < DEEPEST
         {
             let selected = selected(&whole, part);

@@ -1,3 +1,4 @@
+use std::fs;
 use std::process::Command;
 
 use front::course::is_of_the_course;

@@ -89,7 +89,7 @@ impl Harness<'_> {
         };
         let declaration = format!("mod {};", path.file_stem().unwrap_or_default().display());
         let declares_it =
-            |parent| fs::read_to_string(parent).is_ok_and(|it| it.contains(&declaration));
+            |parent| shell::read_text(parent).is_ok_and(|it| it.contains(&declaration));
         path.ancestors().any(|folder| !is_ours(folder) && folder.join("Cargo.toml").is_file())
             || fs::read_dir(path.with_file_name(""))
                 .into_iter()
@@ -111,7 +111,7 @@ impl Harness<'_> {
         files.filter(|file| {
             let lines = snippet.code.lines().zip(&snippet.origins).filter(|(_, it)| it.0 == *file);
             let shown: String = lines.map(|(line, _)| unhidden(line)).collect();
-            let whole = fs::read_to_string(self.project.root().join(file)).unwrap_or_default();
+            let whole = shell::read_text(self.project.root().join(file)).unwrap_or_default();
             let needs_cargo = file.starts_with("code/examples/") && whole.contains("notebook::");
             !needs_cargo && count_tests(&whole) > count_tests(&shown)
         })

@@ -95,7 +95,7 @@ fn html(editor: &Editor, program: &Program, name: &str) -> String {
     } else {
         ("Edit and run", "data-paths", program.files.iter().map(|it| &*it.path).collect())
     };
-    let paths = paths.join("|").replace('&', "&amp;").replace('"', "&quot;");
+    let paths = notes::html::escaped(&paths.join("|"));
     let open = if editor.is_open { " data-open" } else { "" };
     // It begins with a comment, so that Markdown ends the block with this line.
     format!(

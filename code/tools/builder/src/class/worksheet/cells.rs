@@ -1,6 +1,6 @@
 //! Reads a table as a platform or a spreadsheet has saved it, and writes it as both importers expect by default.
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 
 pub(super) type Row = Vec<String>;
 
@@ -43,7 +43,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<(Row, Vec<Row>)> {
 /// Empties a first line such as `sep=;`, by which Excel learns the separator. The other lines keep their numbers.
 fn without_excel_s_hint(text: &str) -> String {
     let first = text.split(['\r', '\n']).next().unwrap_or_default();
-    let hint = first.trim_start_matches(BYTE_ORDER_MARK).trim_matches('"').strip_prefix("sep=");
+    let hint = first.trim_matches('"').strip_prefix("sep=");
     let is_hint = hint.is_some_and(|it| it.trim_matches(['"', ';', ',', '\t']).is_empty());
     text[if is_hint { first.len() } else { 0 }..].to_owned()
 }
@@ -60,21 +60,11 @@ fn reader(text: &str, separator: u8) -> csv::Reader<&[u8]> {
 }
 
 fn decode(bytes: &[u8]) -> Result<String> {
-    let text = match bytes {
-        [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, ..] => {
-            bail!("it is a workbook or an archive: {SAVE_AGAIN}")
-        }
-        [0xff, 0xfe, rest @ ..] => from_utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => from_utf16(rest, u16::from_be_bytes),
-        _ => String::from_utf8(bytes.into()).ok(),
-    };
+    let is_packed = matches!(bytes, [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, ..]);
+    ensure!(!is_packed, "it is a workbook or an archive: {SAVE_AGAIN}");
     // A wrong guess at a code page would garble the teacher's comments, which Moodle imports too.
+    let text = shell::decode(bytes).ok();
     text.with_context(|| format!("its encoding is neither UTF-8 nor UTF-16: {SAVE_AGAIN}"))
-}
-
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let units = bytes.chunks(2).map(|it| it.try_into().ok().map(unit));
-    String::from_utf16(&units.collect::<Option<Vec<_>>>()?).ok()
 }
 
 pub(super) fn write<'a>(rows: impl IntoIterator<Item = &'a Row>) -> Result<String> {

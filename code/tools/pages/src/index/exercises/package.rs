@@ -26,7 +26,7 @@ pub(super) struct Source {
 
 impl Source {
     pub(super) fn of(text: &str) -> Self {
-        let tokens = tokens_of_piece(text.trim_start_matches('\u{feff}'));
+        let tokens = tokens_of_piece(text);
         let mut source = Self::default();
         for (at, token) in tokens.iter().enumerate() {
             let before = |by: usize| at.checked_sub(by).map_or("", |at| tokens[at].text);

@@ -58,7 +58,7 @@ kept!(Import { level, name, is_indented });
 impl Source {
     pub(super) fn of(text: &str) -> Self {
         let mut source = Self::default();
-        for statement in statements(text.trim_start_matches('\u{feff}')) {
+        for statement in statements(text) {
             let tokens = &statement.tokens[..];
             let has = |part: &[Token<'_>]| tokens.windows(part.len()).any(|window| window == part);
             let has_in_sys = |name| has(&[Token::Word("sys"), Token::Mark('.'), Token::Word(name)]);
@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn imports_are_read_in_every_form_but_not_in_strings_or_comments() {
-        let text = "\u{feff}import a, b.c as d\r\nfrom ..e import (\r\n  f as g, # import no\r\n  h)\r\n\
+        let text = "import a, b.c as d\r\nfrom ..e import (\r\n  f as g, # import no\r\n  h)\r\n\
                     '''\nimport no\n'''; import i\ntry: from . import j\nfrom k \\\n import *\n\
                     x = \"import no \\\" \" # it's\nraise E from no\n";
         assert_eq!(imported(text), ["a", "b.c", "..e.f", "..e.h", "i", ".j", "k"]);

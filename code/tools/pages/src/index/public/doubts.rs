@@ -1,7 +1,6 @@
 //! The mistakes that leave in doubt what is private. They stop a build and fail a test.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::ops::Range;
 
 use anyhow::Result;
@@ -80,7 +79,7 @@ fn mark_between_backticks(page: &Document, comments: &[Range<usize>]) -> Option<
 
 fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
     let is_private = |file: &str| {
-        fs::read_to_string(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
+        shell::read_text(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
     };
     let (file, line) = parts(page).into_iter().find(|(file, _)| is_private(file))?;
     // The page's own file decides, because an include in its first line brings front matter along.
@@ -91,7 +90,7 @@ fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
 fn of_revealed_text(project: &Project, page: &Document) -> Option<Problem> {
     let mut files = BTreeMap::new();
     for (file, _) in parts(page) {
-        let written = Document::of(&fs::read_to_string(project.root().join(&file)).ok()?);
+        let written = Document::of(&shell::read_text(project.root().join(&file)).ok()?);
         files.insert(file, (without_html_comments(&visible(&written)), written));
     }
     if files.is_empty() {
@@ -165,10 +164,8 @@ fn private_part(page: &str, file: &str, line: usize) -> Problem {
 }
 
 pub(super) fn of_summary(project: &Project) -> Option<Problem> {
-    let summary = Document::new(
-        "src/SUMMARY.md",
-        &fs::read_to_string(project.src().join("SUMMARY.md")).ok()?,
-    );
+    let summary =
+        Document::new("src/SUMMARY.md", &shell::read_text(project.src().join("SUMMARY.md")).ok()?);
     let comment = Comments::of(&summary).closed.into_iter().next()?;
     Some(summary.problem(
         comment.start,
@@ -182,7 +179,7 @@ pub(super) fn of_title(project: &Project, name: &str, text: &str) -> Option<Prob
         text.lines().find_map(|line| line.strip_prefix("# ")).filter(|it| it.contains("%%"))?;
     let words = heading.replace("%%", "");
     let title = format!("[{}]", words.split_whitespace().collect::<Vec<_>>().join(" "));
-    let summary = fs::read_to_string(project.src().join("SUMMARY.md")).ok()?;
+    let summary = shell::read_text(project.src().join("SUMMARY.md")).ok()?;
     let index = summary.lines().position(|line| line.contains(&title))?;
     let what = format!("this title would publish a comment in the heading of {name}: change it");
     Some(Problem::at("src/SUMMARY.md", index + 1, what))

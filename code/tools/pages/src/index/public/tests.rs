@@ -1,5 +1,6 @@
 //! The decisions by themselves. `tools/paper/tests/privacy` searches built sites.
 
+use std::fs;
 use std::process::Command;
 
 use notes::fixture::Fixture;

@@ -5,7 +5,6 @@
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
@@ -114,7 +113,7 @@ pub(crate) fn unused_by_run(
     let used = finder.is_name(name).then(|| finder.files_of_names(words.chain([name]))).flatten();
     let Some(used) = used else { return Ok(Files::new()) };
     let own = owners_files(project);
-    let text = |file: &String| fs::read_to_string(project.root().join(file)).unwrap_or_default();
+    let text = |file: &String| shell::read_text(project.root().join(file)).unwrap_or_default();
     // The resolver follows neither `include!` nor `#[macro_use]`.
     let is_unclear =
         |file: &String| ["include!", "macro_use"].iter().any(|it| text(file).contains(it));
@@ -151,7 +150,7 @@ fn topics(project: &Project) -> Result<Files> {
     for part in ["algorithms", "lectures", "scenarios"] {
         for file in sources_below(&project.code().join("src").join(part))? {
             let is_of_topic =
-                part == "algorithms" || fs::read_to_string(&file)?.contains("algorithms::");
+                part == "algorithms" || shell::read_text(&file)?.contains("algorithms::");
             all.extend((is_of_topic && !file.ends_with("lib.rs")).then(|| project.name_of(&file)));
         }
     }
@@ -228,7 +227,7 @@ impl<'t, 'a> Finder<'t, 'a> {
             TESTS.iter().any(|it| above.starts_with(self.project.code().join(it)))
         };
         let is_certain = |(file, string): &&(&Path, &str)| {
-            let text = fs::read_to_string(file).unwrap_or_default();
+            let text = shell::read_text(file).unwrap_or_default();
             text.lines().any(|line| {
                 line.contains("golden::check") && line.contains(&format!("\"{string}\""))
             })

@@ -132,7 +132,7 @@ fn read(project: &Project) -> Result<Vec<Name>> {
 /// Reads a file of names, which may be missing or empty. Both sides of a merge conflict are read.
 fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
     let bytes = fs::read(project.root().join(file)).unwrap_or_default();
-    let mut text = shell::decode(bytes).context(file)?;
+    let mut text = shell::decode(&bytes).context(file)?;
     if text.is_empty() || text.contains("\n<<<<<<< ") {
         let lines = text.lines().map(|line| line.trim().trim_end_matches(','));
         let entries: Vec<_> = lines.filter(|line| line.starts_with('"')).collect();

@@ -1,10 +1,10 @@
 //! Finds the paragraph that explains the answer to a question, by the words that they share.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::ops::Range;
 
 use notes::document::Document;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
 use super::Question;
@@ -159,15 +159,7 @@ fn beginning(text: &str) -> String {
     let runs = words.split(|word| word.contains(GAP)).rev();
     let words = runs.max_by_key(|run| run.len().min(3)).unwrap_or_default();
     let words = words[..words.len().min(NAMED)].join(" ");
-    let mut encoded = String::new();
-    for byte in words.bytes() {
-        if byte.is_ascii_alphanumeric() {
-            encoded.push(char::from(byte));
-        } else {
-            let _ = write!(encoded, "%{byte:02X}");
-        }
-    }
-    encoded
+    utf8_percent_encode(&words, NON_ALPHANUMERIC).to_string()
 }
 
 /// Returns the name of the live lab in this part of the page, or else of the last one before it, or of the next.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use notes::document::Document;
-use notes::html::in_html;
+use notes::html;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 /// The text from one heading of up to three levels to the next.
@@ -57,7 +57,7 @@ pub(super) fn sections(page: &Document, left_out: &[Range<usize>]) -> Vec<Sectio
                 None => finish(&mut text, &mut section.others),
             },
             Event::End(TagEnd::HtmlBlock) => {
-                text = without_tags(&text);
+                text = html::text(&text);
                 finish(&mut text, &mut section.others);
             }
             Event::End(TagEnd::CodeBlock | TagEnd::TableHead) => {
@@ -84,21 +84,6 @@ pub(super) fn sections(page: &Document, left_out: &[Range<usize>]) -> Vec<Sectio
 fn shown(text: &str) -> Option<String> {
     let block = text.split_whitespace().collect::<Vec<_>>().join(" ");
     (!block.is_empty() && !block.starts_with("{{#title ")).then_some(block)
-}
-
-/// Returns the text that a reader sees of some HTML.
-fn without_tags(html: &str) -> String {
-    let (mut pieces, mut start, mut is_shown) = (Vec::new(), 0, true);
-    for (tag, bytes) in in_html(html) {
-        pieces.extend(html.get(start..bytes.start).filter(|_| is_shown));
-        for name in ["script", "style"] {
-            is_shown = tag.closes(name) || is_shown && !tag.opens(name);
-        }
-        start = bytes.end;
-    }
-    pieces.extend(html.get(start..).filter(|_| is_shown));
-    let escapes = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")];
-    escapes.iter().fold(pieces.join(" "), |text, (code, sign)| text.replace(code, sign))
 }
 
 #[cfg(test)]

@@ -64,7 +64,7 @@ impl<'a> Recordings<'a> {
 
     /// Returns the recorded picture with this id, if that `code` is unchanged.
     pub(super) fn find(&self, id: &str, run: &str, code: Unchanged) -> Option<Drawn> {
-        let read = || fs::read_to_string(self.project.root().join(FILE)).ok()?.parse().ok();
+        let read = || shell::read_text(self.project.root().join(FILE)).ok()?.parse().ok();
         let recording = self.file.get_or_init(|| read().unwrap_or_default()).get(id)?;
         if recording[code.key()] != self.hash_of_sources(run, code).ok()? {
             return None;
@@ -113,7 +113,7 @@ impl<'a> Recordings<'a> {
         let (mut hashes, mut all) = (self.hashes.borrow_mut(), String::new());
         for file in self.sources(run, code)? {
             all += hashes.entry(file).or_insert_with_key(|file| {
-                let text = fs::read_to_string(self.project.root().join(file)).unwrap_or_default();
+                let text = shell::read_text(self.project.root().join(file)).unwrap_or_default();
                 code_hash::of_bytes(without_comments(&text))
             });
         }
@@ -139,7 +139,7 @@ pub fn bless(project: &Project, pages: &[Page], all: bool) -> Result<bool> {
         }
     }
     let (file, text) = (project.root().join(FILE), format!("{:#}\n", Value::Object(recordings)));
-    if fs::read_to_string(&file).is_ok_and(|old| old == text) {
+    if shell::read_text(&file).is_ok_and(|old| old == text) {
         return Ok(false);
     }
     fs::write(file, text).map(|()| true).context(FILE)
