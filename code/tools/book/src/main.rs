@@ -19,7 +19,6 @@ fn main() -> ExitCode {
         "serve" => serve(arguments),
         serve::EVALUATE => serve::evaluate_in_this_process(),
         "import" => import(arguments),
-        "setting" => setting(arguments),
         "solution" => serve_pages(None, Some(format!("{}.html", solution(arguments)?.page))),
         other => Err(command::unknown(other)),
     })
@@ -110,19 +109,6 @@ fn import(mut arguments: Parser) -> Result<()> {
 fn port_of(arguments: &mut Parser) -> Result<u16> {
     let value = arguments.value().and_then(|value| value.parse());
     value.map_err(|error| anyhow!("--port takes a number from 0 to 65535: {error}"))
-}
-
-/// Prints a setting, for `cargo book` itself, which cannot read all of TOML.
-fn setting(mut arguments: Parser) -> Result<()> {
-    match arguments.next()? {
-        Some(Arg::Value(name)) if name == "seed" => {
-            if let Some(seed) = book_toml::settings(&project()?)?.seed {
-                println!("{seed}");
-            }
-            Ok(())
-        }
-        _ => Err(anyhow!("the only setting to ask for is `seed`")),
-    }
 }
 
 /// Returns the template whose page has the worked solution.

@@ -4,6 +4,8 @@ use std::path::{Path, PathBuf};
 
 use tokens::{Kind, tokens_of_piece};
 
+use toml::{Table, Value};
+
 use super::program::{MANIFEST, is_rust};
 use super::{folder_of, joined};
 use crate::index::exercises::folders::files_below;
@@ -70,7 +72,8 @@ pub(super) fn shared_code(manifest: &Path) -> Vec<PathBuf> {
     let mut files = files_below(&package.join("src"));
     files.retain(|file| is_rust(file) && !file.starts_with(package.join("src/bin")));
     files.push(package.join("build.rs"));
-    for path in paths_in(&text_of(manifest)).into_iter().map(|path| joined(package, path)) {
+    for path in paths_in(&read_manifest(manifest).into()) {
+        let path = joined(package, path);
         files.push(if path.is_dir() { path.join(MANIFEST) } else { path });
     }
     files.extend(workspace_of(package));
@@ -87,24 +90,24 @@ pub(super) fn optional_files(manifest: &Path) -> impl Iterator<Item = PathBuf> {
 /// Returns the nearest manifest with a workspace, in or above a package.
 pub(super) fn workspace_of(package: &Path) -> Option<PathBuf> {
     let mut manifests = package.ancestors().map(|folder| folder.join(MANIFEST));
-    manifests
-        .find(|file| text_of(file).lines().any(|line| line.trim_start().starts_with("[workspace")))
+    manifests.find(|file| read_manifest(file).contains_key("workspace"))
 }
 
-/// Returns the values of all keys called `path`. A TOML parser would lengthen the wait for the first page.
-fn paths_in(manifest: &str) -> Vec<&str> {
-    let mut paths = Vec::new();
-    for line in manifest.lines().filter(|line| !line.trim_start().starts_with('#')) {
-        for after_key in line.split("path").skip(1) {
-            let Some(value) = after_key.trim_start().strip_prefix('=') else { continue };
-            paths.extend(value.split(['"', '\'']).nth(1));
+/// Returns the values of all keys called `path`, at any depth.
+fn paths_in(value: &Value) -> Vec<&str> {
+    match value {
+        Value::Array(items) => items.iter().flat_map(paths_in).collect(),
+        Value::Table(table) => {
+            let own = table.get("path").and_then(Value::as_str);
+            own.into_iter().chain(table.values().flat_map(paths_in)).collect()
         }
+        _ => Vec::new(),
     }
-    paths
 }
 
-fn text_of(file: &Path) -> String {
-    shell::read_text(file).unwrap_or_default()
+/// A manifest that is missing or broken counts as empty. Cargo reports it when the program is run.
+fn read_manifest(file: &Path) -> Table {
+    shell::read_text(file).ok().and_then(|text| text.parse().ok()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -115,6 +118,6 @@ mod tests {
     fn a_path_is_found_in_every_form_of_a_dependency() {
         let manifest = "a = { path = \"../a\", version = \"1\" }\r\nb.path='b'\n# c = { path = \"c\" }\n\
                         pathdiff = \"1\"\n[[bin]]\npath = \"x.rs\" # mine\n";
-        assert_eq!(paths_in(manifest), ["../a", "b", "x.rs"]);
+        assert_eq!(paths_in(&manifest.parse::<Table>().unwrap().into()), ["../a", "b", "x.rs"]);
     }
 }
