@@ -67,9 +67,10 @@ fn third_party_crates(package: &str) -> BTreeSet<String> {
 fn each_crate_of_the_first_page_has_been_decided_on() {
     let decided = "anyhow arraydeque bitflags bumpalo foldhash hashbrown hashlink hmac-sha256 html5gum itoa libc \
         memchr percent-encoding pulldown-cmark pulldown-cmark-escape pulldown-latex same-file serde_core serde_json shlex similar \
-        strsim tinyvec unicase unicode-normalization walkdir xxhash-rust yaml-rust2 zmij";
+        serde_spanned strsim tinyvec toml toml_datetime toml_parser toml_writer unicase unicode-normalization walkdir winnow \
+        xxhash-rust yaml-rust2 zmij";
     let mut compiled = third_party_crates("pages");
-    compiled.retain(|name| !name.starts_with("win"));
+    compiled.retain(|name| !name.starts_with("windows") && !name.starts_with("winapi"));
     assert_eq!(
         compiled,
         decided.split_whitespace().map(String::from).collect(),
