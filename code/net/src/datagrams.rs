@@ -11,7 +11,7 @@ const MOST: usize = 1_200;
 
 /// Socket for datagrams, on the port on which the node listens.
 #[derive(Debug)]
-pub struct Datagrams {
+pub(crate) struct Datagrams {
     socket: UdpSocket,
     /// Beginning of each datagram: the greeting and the sender.
     hello: Vec<u8>,
@@ -19,7 +19,7 @@ pub struct Datagrams {
 
 impl Datagrams {
     /// Opens the socket. Packets that arrive go to `inside`.
-    pub fn open(listen: SocketAddr, hello: &Hello, inside: Inside) -> Result<Self, String> {
+    pub(crate) fn open(listen: SocketAddr, hello: &Hello, inside: Inside) -> Result<Self, String> {
         let cannot = |error| format!("cannot listen for datagrams on {listen}: {error}");
         let socket = UdpSocket::bind(listen).map_err(cannot)?;
         let incoming = socket.try_clone().map_err(cannot)?;
@@ -46,7 +46,7 @@ impl Datagrams {
     }
 
     /// Sends the payload if it fits in a datagram, and returns whether it does.
-    pub fn send(&self, to: SocketAddr, payload: &[u8]) -> bool {
+    pub(crate) fn send(&self, to: SocketAddr, payload: &[u8]) -> bool {
         if self.hello.len() + payload.len() > MOST {
             return false;
         }

@@ -106,12 +106,12 @@ impl<N: Real> Host<N> {
     }
 
     /// Returns when the next timer runs out.
-    pub fn next_due(&self) -> Option<Time> {
+    pub(crate) fn next_due(&self) -> Option<Time> {
         self.timers.iter().map(|timer| timer.due).min()
     }
 
     /// Runs all timers that are due by `now`, each at its own moment.
-    pub fn run_timers(&mut self, now: Time) -> Result<(), Endless> {
+    pub(crate) fn run_timers(&mut self, now: Time) -> Result<(), Endless> {
         while let Some(due) = self.next_due().filter(|due| *due <= now) {
             // Of two timers that are due at the same moment, the one that was set first runs out
             // first.
@@ -233,7 +233,7 @@ impl<N: Real> Host<N> {
 
     /// Writes the recorded events to the journal, if there is one. To be called before anything is
     /// stored.
-    pub fn flush_journal(&mut self) -> std::io::Result<()> {
+    pub(crate) fn flush_journal(&mut self) -> std::io::Result<()> {
         self.journal.as_mut().map_or(Ok(()), Journal::flush)
     }
 }

@@ -83,7 +83,7 @@ impl Arrivals {
 
 /// Accepts connections to a node.
 #[derive(Debug)]
-pub struct Listener {
+pub(crate) struct Listener {
     /// Algorithm and number of nodes; the other end must have the same.
     pub cluster: String,
     /// For each node, its latest known incarnation and the connection of that incarnation.
@@ -94,13 +94,13 @@ pub struct Listener {
 
 impl Listener {
     /// Creates a listener for a node of this cluster. Everything that arrives goes to `inside`.
-    pub fn new(cluster: String, nodes: u32, inside: Inside) -> Self {
+    pub(crate) fn new(cluster: String, nodes: u32, inside: Inside) -> Self {
         let callers = (0..nodes).map(|_| Mutex::new((0, None))).collect();
         Listener { cluster, callers, open: AtomicUsize::new(0), inside }
     }
 
     /// Accepts connections in a thread that never ends.
-    pub fn open(self, listener: TcpListener) {
+    pub(crate) fn open(self, listener: TcpListener) {
         let shared = Arc::new(self);
         thread::spawn(move || {
             for stream in listener.incoming() {

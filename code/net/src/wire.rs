@@ -49,9 +49,9 @@ const fn greeting(version: u8) -> [u8; 6] {
 }
 
 /// Maximum length in bytes of a frame between nodes, and of an answer to a client.
-pub const MOST_BETWEEN_NODES: u32 = 16 << 20;
+pub(crate) const MOST_BETWEEN_NODES: u32 = 16 << 20;
 /// Maximum length in bytes of a client's request, and of a [`Hello`].
-pub const MOST_OF_CLIENT: u32 = 8 << 10;
+pub(crate) const MOST_OF_CLIENT: u32 = 8 << 10;
 
 /// First frame of a connection, which names the caller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -108,7 +108,7 @@ pub fn greet(to: &mut impl Write, hello: &Hello) -> io::Result<()> {
 }
 
 /// Reads the greeting and the first frame.
-pub fn read_greeting(from: &mut impl Read) -> io::Result<Hello> {
+pub(crate) fn read_greeting(from: &mut impl Read) -> io::Result<Hello> {
     match read_caller(from)? {
         Caller::Known(hello) => Ok(hello),
         Caller::EarlierNode => Err(other_version(VERSION)),
@@ -133,14 +133,6 @@ pub(crate) fn read_version(from: &mut impl Read) -> io::Result<u8> {
     let mut bytes = [0; GREETING.len()];
     from.read_exact(&mut bytes)?;
     version_in(bytes)
-}
-
-/// Checks a greeting. The error describes what is wrong with it.
-pub fn check_greeting(greeting: [u8; GREETING.len()]) -> io::Result<()> {
-    match version_in(greeting)? {
-        VERSION | NODE_VERSION => Ok(()),
-        version => Err(other_version(version)),
-    }
 }
 
 fn version_in(bytes: [u8; GREETING.len()]) -> io::Result<u8> {

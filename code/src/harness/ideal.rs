@@ -136,7 +136,7 @@ impl<M> Promises for FifoTotalOrderBroadcast<M> {
 }
 
 /// A request to send a message to one node or to all.
-pub trait Addressed {
+pub(crate) trait Addressed {
     /// The type of the message.
     type Message: Value;
     /// Returns the message, and its receiver unless it goes to all nodes.

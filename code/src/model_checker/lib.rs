@@ -84,7 +84,7 @@ pub trait Explorable: Node<Packet: Ord> + Layer<Timer: Ord> {}
 impl<N: Node<Packet: Ord> + Layer<Timer: Ord>> Explorable for N {}
 
 /// Condition that holds in a state or not.
-pub type Condition<N> = fn(&Explored<N>, &GlobalState<N>) -> bool;
+pub(crate) type Condition<N> = fn(&Explored<N>, &GlobalState<N>) -> bool;
 
 /// Function from a packet to the packets that an adversary makes of it.
 pub type Forge<N> = fn(&Envelope<<N as Node>::Packet>) -> Vec<Envelope<<N as Node>::Packet>>;

@@ -118,7 +118,7 @@ impl<N: Explorable> Explored<N> {
 
     /// Returns whether alike nodes also act alike here: the same can happen next after two of them
     /// exchange their names.
-    pub fn act_alike(&self, now: &GlobalState<N>) -> bool {
+    pub(crate) fn act_alike(&self, now: &GlobalState<N>) -> bool {
         let Some(symmetry) = &self.symmetry else { return true };
         let next = |now: &GlobalState<N>, names: &Vec<NodeId>| {
             let mut next = Vec::new();

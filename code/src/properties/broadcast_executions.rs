@@ -191,7 +191,7 @@ const NAMES: [&str; 6] = ["m1", "m2", "m3", "m4", "m5", "m6"];
 impl Execution {
     /// Returns all steps in an order in which every message is broadcast before it is delivered, or
     /// `None` if messages wait for each other in a cycle.
-    pub fn in_some_order(&self) -> Option<Vec<(NodeId, NodeStep)>> {
+    pub(crate) fn in_some_order(&self) -> Option<Vec<(NodeId, NodeStep)>> {
         let mut next = vec![0; self.nodes.len()];
         let mut sent = vec![false; self.senders.len()];
         let mut order = Vec::new();

@@ -13,7 +13,7 @@ const LOSSIEST: Rate = Rate::percent(20);
 
 impl Run {
     /// Returns the assumption about links, nodes or timing that guarantees of this kind need and the run violates.
-    pub fn unmet_assumption(
+    pub(crate) fn unmet_assumption(
         &self,
         scenario: &Scenario,
         kind: Kind,

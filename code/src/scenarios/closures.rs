@@ -34,23 +34,6 @@ impl Scenario {
         Scenario::of(definition_of(name, title, guarantees), parameters, build, workload)
     }
 
-    /// Like [`Scenario::from_closures`], for nodes that implement `S` and have lost their type. The caller sets the model.
-    #[doc(hidden)]
-    pub fn of_erased<S: Service>(
-        name: &'static str,
-        title: &'static str,
-        parameters: &'static [Parameter],
-        guarantees: Vec<(Guarantee, Check<S>)>,
-        build: impl Fn(&Parameters) -> Vec<Erased> + Send + Sync + 'static,
-        workload: impl Fn(&Parameters) -> Result<Vec<(Time, NodeId, S::Request)>, String>
-        + Send
-        + Sync
-        + 'static,
-    ) -> Self {
-        let definition = definition_of(name, title, guarantees);
-        Scenario::defined(definition, parameters, Box::new(build), workload)
-    }
-
     /// Like [`Scenario::of`], for nodes that have lost their type. The caller sets the model.
     #[doc(hidden)]
     pub fn defined<S: Service>(

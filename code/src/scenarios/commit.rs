@@ -112,7 +112,7 @@ where
 }
 
 /// Period of the heartbeats.
-pub const BEAT: Time = 500 * MILLIS;
+pub(crate) const BEAT: Time = 500 * MILLIS;
 
 fn safe() -> Vec<Property<AtomicCommit>> {
     vec![
@@ -154,7 +154,7 @@ fn two_phase_guarantees() -> Vec<Property<AtomicCommit>> {
 }
 
 /// Returns the guarantees of the course's two-phase commit.
-pub fn strict_guarantees() -> Vec<Property<AtomicCommit>> {
+pub(crate) fn strict_guarantees() -> Vec<Property<AtomicCommit>> {
     let says =
         "a participant that has voted learns the decision, once it and the coordinator are up";
     let ends = property!(Liveness, atomic_commit::termination_while_coordinated, says);
@@ -167,7 +167,7 @@ fn no_orphaned_locks() -> Property<AtomicCommit> {
 }
 
 /// Returns the guarantees of [`two_phase_with_data`], whose nodes are [`Readable`].
-pub fn data_guarantees() -> Vec<Property<AtomicCommit>> {
+pub(crate) fn data_guarantees() -> Vec<Property<AtomicCommit>> {
     let says =
         "the writes of committed transactions can be read, and no others, even after a crash";
     let data = property!(Safety, committed_data::readable, says);
@@ -180,7 +180,7 @@ pub fn data_guarantees() -> Vec<Property<AtomicCommit>> {
 }
 
 /// Returns the guarantees of fault-tolerant two-phase commit.
-pub fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
+pub(crate) fn fault_tolerant_guarantees() -> Vec<Property<AtomicCommit>> {
     let says = "every participant that has voted learns the decision, unless the node that orders the votes crashes";
     let ends = property!(Liveness, atomic_commit::termination_while_ordered, says);
     safe().into_iter().chain([ends, no_orphaned_locks()]).collect()
@@ -262,7 +262,7 @@ const OWN_LATE: Parameter =
 pub const PARAMETERS: &[Parameter] =
     &[NODES, TRANSACTIONS, GAP, WORK, KEYS, CONTENDED, REST, MIXED, ABANDONED];
 /// Parameters of a run of fault-tolerant commit.
-pub const FAULT_TOLERANT: &[Parameter] = &[
+pub(crate) const FAULT_TOLERANT: &[Parameter] = &[
     Parameter { least: 1, ..NODES },
     TRANSACTIONS,
     GAP,

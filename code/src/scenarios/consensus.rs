@@ -94,14 +94,14 @@ where
 /// Consensus guarantees that a node learns every decision, but not in which order. Algorithms that
 /// assume more fail over this layer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct DecidedLate<V> {
+pub(crate) struct DecidedLate<V> {
     late: bool,
     decided: BTreeMap<Instance, V>,
 }
 
 impl<V> DecidedLate<V> {
     /// Creates the layer. Unless `late` is set, it passes all decisions on at once.
-    pub const fn new(late: bool) -> Self {
+    pub(crate) const fn new(late: bool) -> Self {
         DecidedLate { late, decided: BTreeMap::new() }
     }
 }

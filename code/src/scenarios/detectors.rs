@@ -92,7 +92,7 @@ pub fn style() -> Style {
 }
 
 /// Returns the guarantees of a perfect failure detector.
-pub fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
+pub(crate) fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
     vec![
         property!(
             Safety,
@@ -109,7 +109,7 @@ pub fn perfect_guarantees() -> Vec<Property<FailureDetector>> {
 }
 
 /// Returns the guarantees of an eventually perfect failure detector.
-pub fn eventually_perfect_guarantees() -> Vec<Property<FailureDetector>> {
+pub(crate) fn eventually_perfect_guarantees() -> Vec<Property<FailureDetector>> {
     vec![
         property!(Safety, failure_detector::turns, "a node is suspected and restored in turn"),
         property!(

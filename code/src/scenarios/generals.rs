@@ -125,7 +125,7 @@ macro_rules! among_few {
 }
 
 /// Returns the guarantees of the Byzantine generals, which apply if fewer than a third of them are faulty.
-pub fn oral_guarantees() -> Vec<Property<Command>> {
+pub(crate) fn oral_guarantees() -> Vec<Property<Command>> {
     vec![
         among_few!(Safety, generals::agreement, "all honest generals decide on the same"),
         among_few!(
@@ -138,7 +138,7 @@ pub fn oral_guarantees() -> Vec<Property<Command>> {
 }
 
 /// Returns the guarantees of a sale of goods for money.
-pub fn sale_guarantees() -> Vec<Property<Sale>> {
+pub(crate) fn sale_guarantees() -> Vec<Property<Sale>> {
     vec![
         property!(Safety, sale::goods_are_paid, "the shop dispatches goods only if they are paid"),
         property!(Safety, sale::nobody_pays_twice, "no order is charged, refunded or sent twice"),

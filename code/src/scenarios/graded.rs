@@ -8,14 +8,14 @@ use properties::{Kind, raft_elections, raft_recovery, shared_indications};
 use simulator::TraceOf;
 
 /// The guarantee that [`raft_recovery::term_is_kept`] checks.
-pub const TERM_IS_KEPT: Guarantee = Guarantee {
+pub(crate) const TERM_IS_KEPT: Guarantee = Guarantee {
     name: "raft::term_is_kept",
     says: "a node that has stored entries in a term, and has sent a packet since, never recovers with a lower term",
     kind: Kind::Safety,
 };
 
 /// The guarantee that [`raft_recovery::log_is_kept`] checks.
-pub const LOG_IS_KEPT: Guarantee = Guarantee {
+pub(crate) const LOG_IS_KEPT: Guarantee = Guarantee {
     name: "raft::log_is_kept",
     says: "if a node recovers an entry, the entries before it are those that were before it when the node held it",
     kind: Kind::Safety,
@@ -79,7 +79,7 @@ pub fn of_text() -> Vec<Property<SharedText>> {
 }
 
 /// Returns the guarantee of maps and of the store that no write is lost.
-pub fn no_lost_write<K: Value + Ord, V: Written>() -> Property<SharedMap<K, V>> {
+pub(crate) fn no_lost_write<K: Value + Ord, V: Written>() -> Property<SharedMap<K, V>> {
     let says = "a write that was acknowledged is lost only to a later or concurrent one";
     named(Kind::Liveness, "map::latest", says, |trace| shared_outcomes::latest(trace).into())
 }

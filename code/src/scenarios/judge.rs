@@ -138,11 +138,6 @@ impl Scenario {
         self.premises.iter().find(|(name, _)| *name == guarantee).map(|(_, premise)| *premise)
     }
 
-    /// Returns the reason why the premise of the guarantee with this name is not met.
-    pub fn unmet_premise(&self, guarantee: &str, run: Circumstances) -> Option<&'static str> {
-        self.premise(guarantee)?.unmet_in(run)
-    }
-
     /// Gives a premise to guarantees that [`Scenario::with_worlds`] has added.
     #[doc(hidden)]
     #[must_use]

@@ -34,7 +34,7 @@ where
 }
 
 /// Returns the guarantees of a Lamport clock.
-pub fn lamport_guarantees() -> Vec<Property<Timestamps<u64, Word>>> {
+pub(crate) fn lamport_guarantees() -> Vec<Property<Timestamps<u64, Word>>> {
     vec![every_event_stamped(), consistent(), total_order()]
 }
 
@@ -48,7 +48,7 @@ where
 }
 
 /// Returns the guarantees of a vector clock whose timestamps have the type `T`.
-pub fn vector_guarantees<T: Value + PartialOrd>() -> Vec<Property<Timestamps<T, Word>>> {
+pub(crate) fn vector_guarantees<T: Value + PartialOrd>() -> Vec<Property<Timestamps<T, Word>>> {
     vec![every_event_stamped(), consistent(), characterises()]
 }
 

@@ -68,7 +68,7 @@ pub fn guarantees() -> Vec<Property<Registers<u64>>> {
 }
 
 /// Returns the guarantees of [`overlapping`].
-pub fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
+pub(crate) fn overlap_guarantees() -> Vec<Property<Registers<u64>>> {
     let sees = "once a set has ended, every get returns its value or one that is not older";
     vec![property!(Safety, quorums::no_stale_read, sees), termination()]
 }
@@ -84,7 +84,7 @@ fn termination() -> Property<Registers<u64>> {
 }
 
 /// Returns the guarantees of quorum reads and writes with read repair.
-pub fn repair_guarantees() -> Vec<Property<Registers<u64>>> {
+pub(crate) fn repair_guarantees() -> Vec<Property<Registers<u64>>> {
     let equal = "after a get, all replicas have the same value, if there are no other operations and no faults";
     let repaired = property!(Liveness, quorums::repaired, equal);
     guarantees().into_iter().chain([repaired]).collect()

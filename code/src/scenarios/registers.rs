@@ -143,7 +143,7 @@ where
 }
 
 /// Returns the guarantees of a store with a copy at every node.
-pub fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
+pub(crate) fn copy_guarantees() -> Vec<Property<Registers<u64>>> {
     let now = "an operation returns at once";
     let alike = "in the end, all nodes give the same answers, if no node crashes";
     vec![
@@ -160,7 +160,7 @@ const LINEARIZABLE: Guarantee = Guarantee {
 };
 
 /// Returns the guarantees of ABD, with a check of linearizability that is meant for short runs.
-pub fn short_guarantees() -> Vec<Property<Registers<u64>>> {
+pub(crate) fn short_guarantees() -> Vec<Property<Registers<u64>>> {
     vec![
         Property { promise: LINEARIZABLE, check: short_histories::linearizable },
         ends_with_majority(),
@@ -173,7 +173,7 @@ fn ends_with_majority() -> Property<Registers<u64>> {
 }
 
 /// Returns the guarantees of compare-and-swap, with a check of linearizability that is meant for short runs.
-pub fn short_swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
+pub(crate) fn short_swap_guarantees() -> Vec<Property<SwapRegisters<u64>>> {
     vec![
         Property { promise: LINEARIZABLE, check: short_histories::linearizable },
         ends_without_crash(),

@@ -202,13 +202,13 @@ fn every_call<S: Calls>() -> Vec<Property<S>> {
 }
 
 /// Returns the guarantees of calls that are retried a few times, without deduplication.
-pub fn plain_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+pub(crate) fn plain_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let ends = property!(Liveness, rpc::termination, "a call ends, unless its client crashes");
     every_call().into_iter().chain([ends]).collect()
 }
 
 /// Returns the guarantees of deduplicated calls if the server has too little room for all results.
-pub fn little_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+pub(crate) fn little_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let at_most_once =
         property!(Safety, rpc::at_most_once, "no call is executed twice, even if nodes crash");
     let says = "a call ends, unless its client crashes or the server stays down";
@@ -217,7 +217,7 @@ pub fn little_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
 }
 
 /// Returns the guarantees of deduplicated calls.
-pub fn once_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+pub(crate) fn once_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let mut guarantees = little_guarantees();
     guarantees.insert(
         3,
@@ -227,7 +227,7 @@ pub fn once_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
 }
 
 /// Returns the guarantees of calls that share a connection.
-pub fn connection_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
+pub(crate) fn connection_guarantees() -> Vec<Property<RemoteCall<Word, u64>>> {
     let at_most_once = property!(Safety, rpc::at_most_once, "no call is executed twice");
     let result = property!(Safety, rpc::result, "a call ends with its result");
     let says = "a call ends, if neither node crashes";

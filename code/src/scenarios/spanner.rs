@@ -74,7 +74,7 @@ where
 }
 
 /// Returns the guarantees of [`small`].
-pub fn small_guarantees() -> Vec<Property<Transactions>> {
+pub(crate) fn small_guarantees() -> Vec<Property<Transactions>> {
     guarantees(ends_while_ordered())
 }
 

@@ -61,7 +61,7 @@ fn guarantees() -> Vec<Property<Transactions>> {
 }
 
 /// Returns the guarantees of the course's commit wait and snapshots.
-pub fn strict_guarantees() -> Vec<Property<Transactions>> {
+pub(crate) fn strict_guarantees() -> Vec<Property<Transactions>> {
     let says = "a transaction ends, unless its node or a node with one of its keys crashes";
     let ends = property!(Liveness, transactions::termination_at_homes, says);
     guarantees().into_iter().chain([ends, future_reads_wait()]).collect()
@@ -76,7 +76,7 @@ pub(crate) fn future_reads_wait() -> Property<Transactions> {
 }
 
 /// Returns the guarantees of [`committing`].
-pub fn committing_guarantees() -> Vec<Property<Transactions>> {
+pub(crate) fn committing_guarantees() -> Vec<Property<Transactions>> {
     let says = "a transaction aborts only in a conflict, and a snapshot of a given time has this timestamp";
     guarantees().into_iter().chain([property!(Safety, transactions::as_requested, says)]).collect()
 }

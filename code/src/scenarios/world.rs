@@ -1,8 +1,7 @@
 //! Type-erased worlds, in which every value is text.
 
 use crate::{
-    ActiveMutant, Definition, Guarantee, Obligation, Outcome, Outcomes, Property, Run, Scenario,
-    Workload,
+    ActiveMutant, Definition, Guarantee, Obligation, Outcomes, Property, Run, Scenario, Workload,
 };
 use contract::facts::Fact;
 use contract::layer::{Service, Value};
@@ -100,16 +99,6 @@ impl Judge {
         let mut definition = Definition::<S>::new("", "");
         definition.oblige(guarantee, Arc::new(move |trace| check(trace).into()));
         Judge::of_all(definition.obligations)
-    }
-
-    /// Creates a judge of one guarantee that reads no request or indication, and so needs no copy of the trace.
-    pub fn of_any_service(guarantee: Guarantee, check: fn(&Trace<Erased>) -> Verdict) -> Self {
-        Judge(Box::new(move |trace, is_judged| {
-            is_judged(&guarantee)
-                .then(|| (guarantee, Outcome::from(check(trace))))
-                .into_iter()
-                .collect()
-        }))
     }
 
     /// Creates a judge of those obligations that the scenario's nodes owe.

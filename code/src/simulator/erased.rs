@@ -379,8 +379,8 @@ impl Clone for Erased {
 
 /// Plays a complete run of erased nodes.
 ///
-/// Callers use this function so that the compiler builds the simulator for erased nodes once, in this package and with
-/// its optimisations, and not again in each calling package.
+/// Nothing needs to call it. Because it is public, the compiler builds the simulator for erased nodes once, in this package
+/// and with its optimisations, and other packages share that copy.
 pub fn play_erased(
     seed: u64,
     nodes: Vec<Erased>,

@@ -90,7 +90,7 @@ pub enum CrashPoint {
 
 impl CrashPoint {
     /// Returns the position, if the crash tears a write.
-    pub fn tearing(self) -> Option<u32> {
+    pub(crate) fn tearing(self) -> Option<u32> {
         match self {
             CrashPoint::After(_) | CrashPoint::Ambush(_) => None,
             CrashPoint::Tearing(place) => Some(place),

@@ -96,7 +96,7 @@ impl Item {
 
     /// Returns its body without the rest of the line of the opening brace and the indentation of the closing one, as
     /// far as these are blank.
-    pub fn body_lines(&self, source: &str) -> Option<Range<usize>> {
+    pub(crate) fn body_lines(&self, source: &str) -> Option<Range<usize>> {
         let body = self.body.clone()?;
         let text = &source[body.clone()];
         let is_blank = |text: &str| text.trim().is_empty();

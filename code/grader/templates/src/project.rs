@@ -101,7 +101,7 @@ impl Template {
     }
 
     /// Returns the steps as a Markdown list.
-    pub fn steps_as_text(&self) -> String {
+    pub(crate) fn steps_as_text(&self) -> String {
         let mut text = String::new();
         for (number, Step { name, wanted, write, .. }) in (1..).zip(self.steps) {
             // Writing to a String cannot fail.

@@ -38,7 +38,7 @@ impl Held for Option<Datum> {
 
 /// Protocol between a shared map and its clients.
 #[derive(Debug)]
-pub struct CopyProtocol<V> {
+pub(crate) struct CopyProtocol<V> {
     /// Open questions. A node answers at once, so there are few at a time.
     asked: VecDeque<(u64, Event)>,
     values: PhantomData<fn(V)>,

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Protocol between a node and clients that ask for transactions.
 #[derive(Debug)]
-pub struct TransactionProtocol<N> {
+pub(crate) struct TransactionProtocol<N> {
     /// Function that returns the value that the node has committed under a key.
     read: fn(&N, char) -> Option<u64>,
     me: NodeId,
@@ -26,7 +26,7 @@ pub struct TransactionProtocol<N> {
 impl<N> TransactionProtocol<N> {
     /// Creates the protocol for node `me` of `nodes`. `read` returns the value that the node has
     /// committed under a key.
-    pub fn new(me: NodeId, nodes: u32, read: fn(&N, char) -> Option<u64>) -> Self {
+    pub(crate) fn new(me: NodeId, nodes: u32, read: fn(&N, char) -> Option<u64>) -> Self {
         TransactionProtocol {
             read,
             me,

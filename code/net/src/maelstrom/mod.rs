@@ -119,15 +119,15 @@ pub fn error(code: u32, text: &str) -> String {
 }
 
 /// Code of a definite error: the request is not supported.
-pub const NOT_SUPPORTED: u32 = 10;
+pub(crate) const NOT_SUPPORTED: u32 = 10;
 /// Code of a definite error: the request is malformed.
 pub const MALFORMED: u32 = 12;
 /// Code of a definite error: the key does not exist.
-pub const NO_KEY: u32 = 20;
+pub(crate) const NO_KEY: u32 = 20;
 /// Code of a definite error: the key has another value than a compare-and-set expects.
-pub const DIFFERS: u32 = 22;
+pub(crate) const DIFFERS: u32 = 22;
 /// Code of a definite error: the transaction was aborted because of a conflict.
-pub const CONFLICT: u32 = 30;
+pub(crate) const CONFLICT: u32 = 30;
 
 /// A node under Maelstrom.
 struct Node<'a, N: Real, D> {

@@ -147,7 +147,7 @@ impl Room {
     }
 
     /// Returns whether a straight line passes through the rectangle.
-    pub fn crossed_by(&self, from: Point, to: Point) -> bool {
+    pub(crate) fn crossed_by(&self, from: Point, to: Point) -> bool {
         let line = [from, to];
         !far_apart(self.bounds, bounds(&line)) && convex_overlap(&line, &self.corners)
     }

@@ -3,7 +3,7 @@
 use super::Word;
 use crate::Property;
 use contract::layer::Service;
-use contract::service::{BestEffortBroadcast, Broadcast, Deliver};
+use contract::service::{Broadcast, Deliver};
 use properties::{causal_broadcast, fifo_broadcast, gossip, reliable_broadcast, total_order};
 
 /// Broadcast that carries words.
@@ -119,16 +119,5 @@ pub fn total<S: WordBroadcast>() -> Vec<Property<S>> {
         total_order::agreement_without_crash,
         "if one node delivers a message, all nodes deliver it, if no node crashes"
     ));
-    guarantees
-}
-
-/// Returns the guarantees of gossip with this fan-out.
-pub fn gossip_to<const FAN_OUT: usize>() -> Vec<Property<BestEffortBroadcast<Word>>> {
-    let mut guarantees = gossip();
-    for guarantee in &mut guarantees {
-        if guarantee.promise.name == "gossip::relay" {
-            guarantee.check = |trace| gossip::relay_to(trace, FAN_OUT).into();
-        }
-    }
     guarantees
 }

@@ -32,7 +32,7 @@ pub fn key_value() -> Definition<Registers<u64>> {
 
 /// A log whose members change, and whose application has a state of the type `S`.
 #[cfg(feature = "raft")]
-pub fn raft_members<S: Value>() -> Definition<ReplicatedLog<String, S>> {
+pub(crate) fn raft_members<S: Value>() -> Definition<ReplicatedLog<String, S>> {
     Definition::new("raft-members", "Raft with members that change")
         .owing(crate::raft::log_guarantees())
         .at_least(4)

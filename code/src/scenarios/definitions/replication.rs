@@ -43,7 +43,8 @@ pub fn state_machine<S: Machine<Update = Banking>>() -> Definition<ReplicatedSta
 }
 
 /// A state machine whose concurrent updates commute, over causal broadcast.
-pub fn state_machine_causal<S: Machine<Update = Pinning>>() -> Definition<ReplicatedState<S>> {
+pub(crate) fn state_machine_causal<S: Machine<Update = Pinning>>() -> Definition<ReplicatedState<S>>
+{
     Definition::new("state-machine-causal", "State machine replication over causal broadcast")
         .owing(replicated::seen_guarantees())
         .at_least(1)
@@ -58,7 +59,8 @@ pub fn state_machine_reliable<S: Machine<Update = u64>>() -> Definition<Replicat
 }
 
 /// A state machine that tolerates lost and repeated updates, over best-effort broadcast.
-pub fn state_machine_best_effort<S: Machine<Update = u64>>() -> Definition<ReplicatedState<S>> {
+pub(crate) fn state_machine_best_effort<S: Machine<Update = u64>>() -> Definition<ReplicatedState<S>>
+{
     let title = "State machine replication over best-effort broadcast";
     Definition::new("state-machine-best-effort", title)
         .owing(replicated::weakest_guarantees())

@@ -37,7 +37,7 @@ pub fn small_spanner() -> Definition<Transactions> {
 }
 
 /// The small Spanner over Raft.
-pub fn small_spanner_raft() -> Definition<Transactions> {
+pub(crate) fn small_spanner_raft() -> Definition<Transactions> {
     Definition::new("small-spanner-raft", "A small Spanner, over Raft")
         .owing(spanner::raft_guarantees())
         .given(Premise::NoCrash, &ENDS_WITHOUT_CRASH)

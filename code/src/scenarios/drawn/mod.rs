@@ -43,7 +43,7 @@ pub const SHORTEST_GAP: Time = 10 * MICROS;
 const WORK: Time = 30 * MILLIS;
 
 /// A gap that is this long lies between two transactions, and so may be widened.
-pub const BETWEEN_TRANSACTIONS: Time = WORK + 1;
+pub(crate) const BETWEEN_TRANSACTIONS: Time = WORK + 1;
 
 /// Draws a number of nodes from `fewest` to five. Most mistakes show with three.
 pub fn nodes(fewest: u32, seed: u64) -> u32 {

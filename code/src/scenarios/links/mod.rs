@@ -152,7 +152,7 @@ where
 }
 
 /// Returns the guarantees of a reliable link.
-pub fn reliable_guarantees<S>() -> Vec<Property<S>>
+pub(crate) fn reliable_guarantees<S>() -> Vec<Property<S>>
 where
     S: Service<Request = SendTo<Word>, Indication = Deliver<Word>>,
 {
@@ -188,7 +188,7 @@ pub fn fifo_guarantees() -> Vec<Property<FifoLink<Word>>> {
 }
 
 /// Returns the guarantees of a FIFO link that delivers each message at most once, even across crashes.
-pub fn at_most_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
+pub(crate) fn at_most_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
     vec![
         property!(
             Safety,
@@ -209,7 +209,7 @@ pub fn at_most_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
 }
 
 /// Returns the guarantees of a FIFO link that delivers each message at least once, even across crashes.
-pub fn at_least_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
+pub(crate) fn at_least_once_guarantees() -> Vec<Property<FifoLink<Word>>> {
     vec![
         property!(
             Safety,

@@ -67,7 +67,7 @@ where
 }
 
 /// Builds the scenario of a state machine over a total order broadcast from consensus.
-pub fn by_consensus<U>(name: &'static str, upper: fn(Account) -> U) -> Scenario
+pub(crate) fn by_consensus<U>(name: &'static str, upper: fn(Account) -> U) -> Scenario
 where
     U: Layer<Implements = ReplicatedState<Account>, Uses = TotalOrderBroadcast<Banking>>,
 {
@@ -197,7 +197,7 @@ pub(crate) fn seen_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>>
 }
 
 /// Returns the guarantees of a state machine over total order broadcast.
-pub fn ordered_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
+pub(crate) fn ordered_guarantees<S: Machine>() -> Vec<Property<ReplicatedState<S>>> {
     let order = "all nodes apply the updates in the same order";
     let all = "if no node crashes, all nodes apply all updates";
     let more = [

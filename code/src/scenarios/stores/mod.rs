@@ -78,7 +78,7 @@ pub fn guarantees() -> Vec<Property<Store>> {
 }
 
 /// Returns the guarantees of a replicated store that keeps all concurrent values.
-pub fn multi_guarantees() -> Vec<Property<Store>> {
+pub(crate) fn multi_guarantees() -> Vec<Property<Store>> {
     let all = "a value that no node has overwritten is kept";
     let all = property!(Liveness, shared_map::all_kept, all);
     guarantees().into_iter().chain([all]).collect()

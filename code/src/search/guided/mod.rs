@@ -121,7 +121,7 @@ impl<'a> Guided<'a> {
     }
 
     /// Like [`search`](Guided::search), but reports each version of a run before it is played, in case it never ends.
-    pub fn search_aloud(
+    pub(crate) fn search_aloud(
         &mut self,
         events: u64,
         on_run: &mut dyn FnMut(&Run),

@@ -7,7 +7,7 @@ use std::process::{Command, ExitCode};
 use anyhow::{Context as _, Error, Result, anyhow};
 use book::command::{self, project, unexpected};
 use book::import::{self, Consent};
-use book::{book_toml, mdbook, offers, serve};
+use book::{mdbook, offers, serve};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt as _};
 use pages::steps::runs;

@@ -83,7 +83,7 @@ impl Kind {
     }
 
     /// Returns why a stale file of this kind is only named, if it fails no check.
-    pub fn why_it_may_lag(self) -> Option<&'static str> {
+    pub(crate) fn why_it_may_lag(self) -> Option<&'static str> {
         match self {
             Self::Golden => Some(
                 "only the tests can tell whether they differ, and `cargo book bless` runs those",

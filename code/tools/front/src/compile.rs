@@ -20,7 +20,7 @@ pub fn compile(
 }
 
 /// Replaces this process by a program.
-pub fn become_program(mut program: Command) -> Result<(), String> {
+pub(crate) fn become_program(mut program: Command) -> Result<(), String> {
     let error = shell::replace_process(&mut program);
     Err(format!("cannot start {}: {error}", program.get_program().display()))
 }

@@ -27,7 +27,7 @@ pub enum Sign {
 }
 
 /// All signs, each with the tool and the part of its manual that defines it.
-pub const CONVENTIONS: &[(Sign, &str)] = &[
+pub(crate) const CONVENTIONS: &[(Sign, &str)] = &[
     (Sign::Hides("publish", false), "Obsidian Publish, \"Publish your content\""),
     (Sign::Selects("publish"), "the same; Quartz, \"Private Pages\" (ExplicitPublish)"),
     (

@@ -10,7 +10,7 @@ use unicode_normalization::UnicodeNormalization as _;
 /// The page whose rows repeat the definitions of terms, below `src/`.
 pub(crate) const GLOSSARY: &str = "glossary.md";
 /// The page that shows the cards and holds the questions on the exercises, below `src/`.
-pub const REVIEW: &str = "review.md";
+pub(crate) const REVIEW: &str = "review.md";
 /// The template for the head of all pages, from the root of the notebook. Every build writes it, and git ignores it.
 pub const HEAD: &str = "code/tools/book/theme/head.hbs";
 

@@ -161,7 +161,7 @@ pub struct Bundle<'l, 't, 'a> {
 
 impl Bundle<'_, '_, '_> {
     /// Returns whether the program calls `Harness::check`.
-    pub fn checks_a_harness(&self) -> bool {
+    pub(crate) fn checks_a_harness(&self) -> bool {
         self.text().contains(TEXT_SWITCH)
     }
 
@@ -175,13 +175,13 @@ impl Bundle<'_, '_, '_> {
     }
 
     /// Adds every public function of the types that the program uses, so that a reader's edits compile.
-    pub fn with_types(mut self) -> Self {
+    pub(crate) fn with_types(mut self) -> Self {
         self.reach.extend(&widen::to_types(&self.library.graph, self.named.clone()));
         self
     }
 
     /// Adds all that is public in the modules from which the program takes anything.
-    pub fn with_modules(self) -> Self {
+    pub(crate) fn with_modules(self) -> Self {
         Self { named: widen::to_modules(self.library.tree, self.named), ..self }.with_types()
     }
 
@@ -219,7 +219,7 @@ impl Bundle<'_, '_, '_> {
     }
 
     /// Returns whether it has code from one of these lines of these files.
-    pub fn has_any(&self, lines: &BTreeMap<PathBuf, BTreeSet<usize>>) -> bool {
+    pub(crate) fn has_any(&self, lines: &BTreeMap<PathBuf, BTreeSet<usize>>) -> bool {
         let tree = self.library.tree;
         let is_code = |id: &usize| {
             let is_frame = matches!(

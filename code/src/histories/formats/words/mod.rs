@@ -70,7 +70,7 @@ pub fn operations<O: Words>(
 }
 
 /// Like [`operations`], but errors use the names of the processes in the file.
-pub fn operations_of<O: Words>(
+pub(crate) fn operations_of<O: Words>(
     object: &O,
     log: &Log,
     clients: &Clients,

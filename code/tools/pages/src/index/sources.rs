@@ -79,7 +79,7 @@ impl SourceMap {
     }
 
     /// Returns the files of topics that something runs.
-    pub fn used_by(&self, key: Key<'_>) -> Files {
+    pub(crate) fn used_by(&self, key: Key<'_>) -> Files {
         self.listed(&key.to_string()).unwrap_or_else(|| self.topics())
     }
 

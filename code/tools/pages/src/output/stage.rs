@@ -26,7 +26,7 @@ use crate::steps::Files;
 /// The folder of all stages, from the root of the notebook. Git ignores what builds write there.
 const STAGES: &str = ".staged";
 /// The stage of stock mdBook, which book.toml names. Its SUMMARY.md is committed.
-pub const STOCK: &str = ".staged/mdbook";
+pub(crate) const STOCK: &str = ".staged/mdbook";
 const SUMMARY: &str = "SUMMARY.md";
 /// Its text: only a separator, because other preprocessors may not expect a book without any item.
 const NO_PAGES: &str = "---\n";

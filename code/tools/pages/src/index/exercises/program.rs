@@ -62,7 +62,7 @@ impl Program {
     }
 
     /// Returns whether it is the program that the path of its folder names.
-    pub fn stands_for_folder(&self) -> bool {
+    pub(crate) fn stands_for_folder(&self) -> bool {
         Self::in_folder(self.folder()).as_ref() == Some(self)
     }
 
