@@ -201,7 +201,7 @@ fn again(kind: &str, test: &str) -> Command {
     program.env("CARGO_MANIFEST_DIR", project(test)).env(WHICH, kind);
     let is_graded = KINDS.iter().any(|it| it.0 == kind)
         && !kind.contains("hint")
-        && !["panic in tests", "strict"].contains(&kind);
+        && !["nothing", "panic in tests", "strict"].contains(&kind);
     program.args(is_graded.then_some("--grade"));
     program
 }

@@ -222,8 +222,7 @@ where
     match histories::txn::anomaly(&operations, histories::txn::STEPS) {
         None => Ok(()),
         Some((name, why)) => {
-            let lines = why.lines().skip(1).map(|line| line.trim().trim_end_matches('.'));
-            let why: Vec<_> = lines.collect();
+            let why: Vec<_> = why.iter().map(|line| line.trim().trim_end_matches('.')).collect();
             let explanation = format!("{name}: {}", why.join(". "));
             Err(Violation { explanation, records: Vec::new() })
         }

@@ -23,8 +23,10 @@ fn recorded_the_checker_names_what_weaker_designs_allow() {
                 let report = run.with_seed(seed).strict_report(&scenario).unwrap();
                 runs += 1;
                 if let Some(violation) = report.breaks(PROMISE) {
-                    let name = violation.explanation.split(':').next().unwrap_or_default();
-                    *found.entry(name.to_string()).or_default() += 1;
+                    let all = violation.explanation.split(':').next().unwrap_or_default();
+                    for name in all.split(" and ") {
+                        *found.entry(name.to_string()).or_default() += 1;
+                    }
                 }
             }
         }
@@ -35,7 +37,7 @@ fn recorded_the_checker_names_what_weaker_designs_allow() {
             table += &format!("| {} | {} |\n", mutant.bug, found.join(", "));
         }
     }
-    for name in ["lost update (G-single)", "write skew (G2)", "read skew (G-single)"] {
+    for name in ["lost update (G-single)", "write skew (G2-item)", "read skew (G-single)"] {
         assert!(names.contains(name), "{name} is not among {names:?}\n{table}");
     }
     if !effort::thorough() {

@@ -372,7 +372,7 @@ impl Mistake for AsksForNoChange {
     fn does(&mut self, _: bool, mut effects: Effects<Self>) -> Effects<Self> {
         let asks = |effect: &Effect<Self::Of>| {
             matches!(effect, Effect::Request(SendTo { msg: Wire::Raft(distsys::raft::Packet::Forward(it)), .. })
-                if matches!(it.msg, distsys::raft::Command::Members(_)))
+                if matches!(it.msg, distsys::raft::Command::Request(_)))
         };
         effects.retain(|effect| !asks(effect));
         effects

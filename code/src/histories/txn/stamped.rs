@@ -1,6 +1,6 @@
 //! Conversion of transactions with timestamps for the checker, which ignores the timestamps.
 
-use super::{Action, Level, Outcome, Serializability, Store, Transaction, check};
+use super::{Action, Finding, Guarantee, Outcome, Report, Store, Transaction, judge};
 use crate::history::Operation;
 use contract::service::{Key, Tx, TxResult};
 
@@ -25,22 +25,26 @@ fn of_operation(it: &Operation<Tx, TxResult>) -> Transaction<Key, u64> {
     Transaction { actions, outcome, invoked: it.invoked.position, returned }
 }
 
-/// Checks a history of transactions for strict serializability. Returns the name of the anomaly,
-/// and the reasons, one sentence per line; `None` if the history is strictly serializable. A
-/// history that is ambiguous or not decided counts as an anomaly.
-pub fn anomaly(operations: &[Operation<Tx, TxResult>], steps: u64) -> Option<(String, String)> {
+/// Checks a history of transactions for strict serializability. Returns the names of its anomalies, and the reasons for
+/// the worst; `None` if the history is strictly serializable. A history that is ambiguous or not decided counts as an
+/// anomaly.
+pub fn anomaly(
+    operations: &[Operation<Tx, TxResult>],
+    steps: u64,
+) -> Option<(String, Vec<String>)> {
     let transactions = of_operations(operations);
-    match check(Store::Registers, Level::StrictSerializable, &transactions, steps) {
-        Ok(Serializability::Serializable(_)) => None,
-        Ok(verdict) => {
-            let what = match &verdict {
-                Serializability::NotSerializable(finding) => finding.title(),
-                _ => "not decided".to_owned(),
-            };
-            let call = |index: usize| format!("T{}", index + 1);
-            let text = super::explain(Store::Registers, "strictly serializable", &verdict, call);
-            Some((what, text))
-        }
-        Err(ambiguous) => Some(("ambiguous".to_owned(), format!("{ambiguous:?}"))),
-    }
+    let (name, reason) =
+        match judge(Store::Registers, Guarantee::StrictSerializable, &transactions, steps) {
+            Ok(Report::Holds(_)) => return None,
+            Ok(Report::Broken { findings, .. }) => {
+                let names: Vec<_> = findings.iter().map(Finding::title).collect();
+                let reasons =
+                    findings[0].sentences(Store::Registers, |index| format!("T{}", index + 1));
+                return Some((names.join(" and "), reasons));
+            }
+            Ok(Report::NotDecided(lack)) => ("not decided", lack.explain("")),
+            Ok(Report::InternalError(reason)) => panic!("internal error of the checker: {reason}"),
+            Err(ambiguous) => ("ambiguous", format!("{ambiguous:?}")),
+        };
+    Some((name.to_owned(), vec![reason]))
 }

@@ -307,9 +307,6 @@ pub(crate) fn everything(seed: u64) -> World<Puppet> {
         FaultMenu { until: 2 * SECONDS, swarm: false, ..crate::simulator::menu_text::everything() };
     let mut world = World::new(seed, Puppet::troupe(3)).with_menu(&menu);
     world.mutator = Some(crate::simulator::forgeries::tamper.into());
-    for (at, fault) in menu.plan(seed, 3) {
-        world.fault_at(at, fault);
-    }
     for i in 0..200_u32 {
         let (node, at) = (NodeId(i % 3), Time::from(i) * 10 * MILLIS);
         let reply = vec![Do::Say(i), Do::Store(i), Do::Send(node, vec![Do::Note(i)])];

@@ -42,7 +42,9 @@ impl<M: fmt::Debug> fmt::Debug for Command<M> {
                 _ => f.debug_tuple("Members").field(nodes).finish(),
             },
             Command::NoOp => f.write_str("NoOp"),
-            Command::Request(change) => change.fmt(f),
+            // Stored traces and recordings have this text for a request to add a node.
+            Command::Request(MemberChange::Add(node)) => write!(f, "Members({{{node:?}}})"),
+            Command::Request(removal) => removal.fmt(f),
         }
     }
 }

@@ -95,26 +95,31 @@ const EXAMPLES: &[(&str, Store, &[&str], &[&str])] = &[
         &["w x 1, w y 1", "r x, r y"],
     ),
     (
-        "write skew (G2)",
+        "write skew (G2-item)",
         Store::Registers,
         &["r x, r y, w x 1", "r x, r y, w y 1"],
         &["r x, r y, w x 1", "r x 1, r y, w y 1"],
     ),
     (
-        "anti-dependency cycle (G2)",
+        "long fork (G-nonadjacent)",
         Store::Registers,
         &["w x 1", "w y 1", "r x 1, r y", "r y 1, r x"],
         &["w x 1", "w y 1", "r x 1, r y", "r y 1, r x 1"],
     ),
     (
-        "a transaction that does not see its own writes",
+        "a transaction that contradicts itself (internal)",
         Store::Registers,
         &["w x 1, r x", "w x 2"],
         &["w x 1, r x 1", "w x 2"],
     ),
-    ("a read of what nobody wrote", Store::Lists, &["w x 1", "r x 1 7"], &["w x 1", "r x 1"]),
     (
-        "a write that took effect twice",
+        "a read of what nobody wrote (garbage-read)",
+        Store::Lists,
+        &["w x 1", "r x 1 7"],
+        &["w x 1", "r x 1"],
+    ),
+    (
+        "a write that took effect twice (duplicate-elements)",
         Store::Lists,
         &["w x 1", "w x 2", "r x 1 2 1"],
         &["w x 1", "w x 2", "r x 1 2"],
@@ -196,7 +201,7 @@ fn real_time_matters_only_where_it_was_promised() {
         ("stale read (G-single-realtime)", Store::Lists, &["w x 1", "r x", "r x 1"]),
         ("writes against real time (G0-realtime)", Store::Lists, &["w x 1", "w x 2", "r x 2 1"]),
         ("a read from the future (G1c-realtime)", Store::Registers, &["r x 1", "w x 1"]),
-        ("no order of the writes fits", Store::Registers, &["w x 1", "w x 2", "r x 1"]),
+        ("stale read (G-single-realtime)", Store::Registers, &["w x 1", "w x 2", "r x 1"]),
     ] {
         let said = judged(store, Level::Serializable, &in_turn(texts));
         assert!(said.starts_with("serializable: "), "{texts:?}: {said}");
@@ -218,6 +223,6 @@ fn two_overwritten_reads_and_real_time_make_a_cycle() {
     let said = judged(Store::Registers, Level::Serializable, &transactions);
     assert!(said.starts_with("serializable"), "{said}");
     let said = judged(Store::Registers, Level::StrictSerializable, &transactions);
-    let name = "anti-dependency cycle against real time (G2-realtime)";
+    let name = "anti-dependency cycle against real time (G2-item-realtime)";
     assert!(said.starts_with(&format!("not strictly serializable: {name}\n")), "{said}");
 }
