@@ -1,6 +1,8 @@
 //! `cargo book import`: mirrors a folder of notes in the notebook, and lists its public pages in
 //! SUMMARY.md.
 
+mod blocks;
+mod books;
 mod copy;
 mod doubts;
 mod next;
@@ -33,6 +35,7 @@ use pages::index::public::held_back::HeldBack;
 use pages::index::public::{Commit, Names, exposed, marked};
 use snippets::run_buttons::FOLDER;
 
+use books::Book;
 use opting_in::Signs;
 pub use questions::{Ask, Consent, in_terminal};
 use record::Hashes;
@@ -51,6 +54,7 @@ struct Import<'a> {
     name: String,
     /// Whether they are there already, so that nothing is copied.
     is_inside: bool,
+    books: Vec<Book>,
     /// The edited copies that are held back because they show a comment of their originals.
     showing_comments: BTreeSet<String>,
     report: Vec<String>,
@@ -58,6 +62,20 @@ struct Import<'a> {
 
 /// Imports a folder, and returns the lines of a report. A folder outside `src/` is copied there first.
 pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec<String>> {
+    import_folder(project, folder, consent, false)
+}
+
+/// Like [`run`], and marks the blocks of Rust that do not compile, so that no test fails because of them.
+pub fn run_and_mark(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec<String>> {
+    import_folder(project, folder, consent, true)
+}
+
+fn import_folder(
+    project: &Project,
+    folder: &Path,
+    consent: Consent<'_>,
+    marks_fragments: bool,
+) -> Result<Vec<String>> {
     let (from, name, is_inside) = find(project, folder)?;
     if !is_inside {
         refuse_taken(project, &name)?;
@@ -71,6 +89,7 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     let (before, old) = (listed_in(project, &name)?, HeldBack::read(project.root())?);
     let mut import = Import {
         project,
+        books: books::find(&from)?,
         from,
         name,
         is_inside,
@@ -79,6 +98,7 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     };
     let mut ignored = BTreeSet::new();
     let listed = import.bring_in(consent, &mut ignored).and_then(|public| import.list(&public));
+    let listed = listed.and_then(|()| blocks::keep_editions(&import));
     let Import { name, showing_comments, mut report, .. } = import;
 
     // Private pages may have been copied before a failure.
@@ -87,6 +107,12 @@ pub fn run(project: &Project, folder: &Path, consent: Consent<'_>) -> Result<Vec
     report.extend(marked::keep_from_git(project).err().map(|error| format!("warning: {error:#}")));
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
+    if marks_fragments && listed.is_ok() {
+        let marked = blocks::mark_fragments(project, &name);
+        report.extend(
+            marked.unwrap_or_else(|error| vec![format!("warning: no block is marked: {error:#}")]),
+        );
+    }
     report.extend(if listed.is_ok() { next::lines(project, &name, &record) } else { Vec::new() });
     report.extend(exposed::warnings(project)?);
     report.extend(overview::lines(project, &name, &before, &record)?);
@@ -148,7 +174,7 @@ impl Import<'_> {
     /// Adds the new `public` pages to SUMMARY.md.
     fn list(&mut self, public: &BTreeSet<String>) -> Result<()> {
         let (project, name, src) = (self.project, &self.name, self.project.src());
-        let read = || tree::read(project, name, public, &mut self.report);
+        let read = || tree::read(project, name, public, &self.books, &mut self.report);
         let Some(root) = src.join(name).exists().then(read).transpose()?.flatten() else {
             return self.refuse_empty();
         };

@@ -11,6 +11,7 @@ use notes::dialects::{formulas, masked, visible};
 use notes::document::Link;
 use notes::page::Page;
 use notes::problem::Problem;
+use pages::index::public::linked_folder;
 use pages::index::zoo::{Listing, Zoo};
 use pages::read::generated;
 use pages::read::{Vault, dialects};
@@ -63,6 +64,12 @@ pub fn check(project: &Project, pages: &[Page]) -> Result<(usize, Vec<Problem>)>
             }
             match follow(project, &page.path, &link.target, &ids) {
                 Err(_) if is_redirected() || is_left_out(&link.target) => passed += 1,
+                Err(_)
+                    if linked_folder::file_for(&vault, page.below_src(), &link.target)?
+                        .is_some() =>
+                {
+                    passed += 1
+                }
                 Ok(()) => passed += 1,
                 Err(what) => problems.push(text.problem(link.bytes.start, &what)),
             }
@@ -95,7 +102,7 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
         Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
         None if is_api_documentation(project, &to) => Ok(()),
         None if to.is_dir() => Err(format!(
-            "the link to {target} leads to a folder without a listed page: add a README.md there, or link to one of its files"
+            "the link to {target} leads to a folder without a listed page or a public program: add a README.md there, or link to one of its files"
         )),
         None if !to.is_file() => Err(format!("the link to {target} leads nowhere")),
         None if to.starts_with(project.src()) && to.extension() == Some("md".as_ref()) => {

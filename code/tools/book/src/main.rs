@@ -84,10 +84,11 @@ fn make_downloads(project: &Project, site: &Path) -> Result<()> {
 }
 
 fn import(mut arguments: Parser) -> Result<()> {
-    let (mut folder, mut lists_all) = (None, false);
+    let (mut folder, mut lists_all, mut marks) = (None, false, false);
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("all") => lists_all = true,
+            Arg::Long("mark-fragments") => marks = true,
             Arg::Value(value) if folder.is_none() => folder = Some(value),
             other => return Err(unexpected(other)),
         }
@@ -100,7 +101,8 @@ fn import(mut arguments: Parser) -> Result<()> {
         (false, true) => Consent::Asked(&mut ask),
         (false, false) => Consent::Nobody,
     };
-    let report = import::run(&project()?, folder.as_ref(), consent)?;
+    let run = if marks { import::run_and_mark } else { import::run };
+    let report = run(&project()?, folder.as_ref(), consent)?;
     report.iter().for_each(|line| println!("{line}"));
     Ok(())
 }

@@ -9,6 +9,7 @@ pub mod fixture;
 pub mod hash;
 pub mod html;
 pub mod include;
+pub mod marks;
 pub mod page;
 pub mod problem;
 #[cfg(any(test, feature = "fixture"))]

@@ -10,6 +10,7 @@ use walkdir::WalkDir;
 use crate::dialects::visible;
 use crate::document::Document;
 use crate::include::Expanded;
+use crate::marks::Marks;
 
 /// A page, read from disk.
 #[derive(Debug)]
@@ -56,14 +57,19 @@ impl Page {
         Document::new(&self.name, &self.text)
     }
 
-    /// Returns the model of the page with every include in its place.
+    /// Returns the model of the page with every include in its place, and with the [`Marks`] of imports.
     pub fn with_includes(&self, project: &Project) -> Document {
         let includes = Expanded::of(project, self);
         let mut text = includes.text();
         if !self.text.ends_with('\n') {
             text.pop();
         }
-        Document::with_includes(&self.name, text, includes)
+        let page = Document::with_includes(&self.name, text, includes);
+        // The decision on what is public reports a damaged record.
+        match Marks::read(project) {
+            Ok(marks) => marks.applied(&page),
+            Err(_) => page,
+        }
     }
 
     /// Returns the page with its includes, but without its front matter and comments. Only this part is ever run.

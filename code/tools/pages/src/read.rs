@@ -65,7 +65,7 @@ impl<'a> Reader<'a> {
         let (cache, project) = (&self.vault.cache, self.vault.cache.project());
         let file = Page::read(project, &project.src().join(path))?;
         let whole = file.with_includes(project);
-        cache.depend_on(&[&file.name]);
+        cache.depend_on(&[&file.name, notes::marks::FILE]);
         cache.depend_on(&whole.includes().into_iter().flat_map(|it| &it.read).collect::<Vec<_>>());
         let (published, hidden) = self.published(&whole)?;
         let prose = if file.text == whole.text() {

@@ -8,6 +8,7 @@ mod dropped;
 pub mod edited_labs;
 mod editions;
 mod editors;
+mod folder_links;
 pub mod forms;
 pub mod page_judge;
 pub mod python;
@@ -106,6 +107,7 @@ impl<'a> Steps<'a> {
             edited_labs::edits(page, &self.map, cache),
             riddles::edits(page, self.zoo, cache).map_err(Error::msg)?,
             without_tests(page),
+            folder_links::edits(page, &outline.reader.vault)?,
             dedent::edits(page),
             forms::edits(page, &Forms::of(outline, path)),
             self.all_drawn(page, self.runs.edits(page))?,

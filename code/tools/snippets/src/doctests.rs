@@ -14,12 +14,15 @@ use std::process::{self, Command};
 
 use anyhow::{Context as _, Result, bail};
 pub use blocks::{Snippet, snippets_of};
+use front::owner;
 use front::project::Project;
 pub use harness::left_to_their_crates;
 use notes::page::Page;
 use notes::problem::Problem;
 
+use crate::bundle::tokens::tokens_of_piece;
 use crate::deadline::{Ended, tests_in_time, too_long};
+use crate::externs::{Dependency, Externs};
 use crate::passes::Passes;
 
 /// The file that rustdoc gets. It is Markdown, as in a stock book: in a crate, some blocks would be read differently.
@@ -100,14 +103,49 @@ pub fn run(
 
 /// Returns the problems of the snippets that do not compile by themselves. None is run.
 pub fn compile(project: &Project, snippets: &[Snippet]) -> Result<Vec<Problem>> {
+    compile_with(project, snippets, &[]).map(|(_, problems)| problems)
+}
+
+/// Returns the snippets that should compile but do not, each with its first error. None is run.
+pub fn uncompilable(project: &Project, snippets: &[Snippet]) -> Result<Vec<(Snippet, String)>> {
+    let mut snippets = snippets.to_vec();
+    snippets.retain(|snippet| !snippet.info.contains("compile_fail"));
+    // Without cargo's answer, no build of the dependencies would succeed either.
+    let mut names: Vec<_> =
+        Dependency::all(project).into_iter().flatten().map(|it| it.name).collect();
+    names.extend(["distsys", "notebook", owner::CRATE].map(String::from));
+    let names_a_crate = |snippet: &Snippet| {
+        tokens_of_piece(&snippet.code).iter().any(|token| names.iter().any(|name| token.is(name)))
+    };
+    // The crates take minutes to build, and most notes need none.
+    let needs_crates = snippets.iter().any(names_a_crate);
+    let crates = if needs_crates { Externs::build(project)?.arguments() } else { Vec::new() };
+    let (passed, problems) = compile_with(project, &snippets, &crates)?;
+    let mut failed = Vec::new();
+    for (_, snippet) in snippets.into_iter().enumerate().filter(|it| !passed.contains(&it.0)) {
+        let is_its = |it: &&Problem| it.file == snippet.page && it.line == Some(snippet.line);
+        let Some(problem) = problems.iter().find(is_its) else { continue };
+        let error = problem.what.lines().map(str::trim).find(|line| line.starts_with("error"));
+        failed.push((snippet, error.unwrap_or("error").to_owned()));
+    }
+    Ok(failed)
+}
+
+/// Like [`run_in`], but only compiles.
+fn compile_with(
+    project: &Project,
+    snippets: &[Snippet],
+    crates: &[String],
+) -> Result<(Vec<usize>, Vec<Problem>)> {
+    // After a word that rustdoc does not know, such as `editable`, `no_run` would make it skip the block.
     let unrun =
-        |snippet: &Snippet| Snippet { info: format!("{},no_run", snippet.info), ..snippet.clone() };
+        |snippet: &Snippet| Snippet { info: format!("no_run,{}", snippet.info), ..snippet.clone() };
     let dir = project.target().join("doctests").join(process::id().to_string());
     fs::create_dir_all(&dir).with_context(|| dir.display().to_string())?;
-    let result = run_in(&dir, &snippets.iter().map(unrun).collect::<Vec<_>>(), &[]);
+    let result = run_in(&dir, &snippets.iter().map(unrun).collect::<Vec<_>>(), crates);
     // A leftover folder does no harm.
     let _ = fs::remove_dir_all(&dir);
-    result.map(|(_, problems)| problems)
+    result
 }
 
 /// Runs all these snippets. Also returns the index of each that rustdoc has passed, with its number of tests.
@@ -196,7 +234,7 @@ fn failures(report: &str, snippets: &[Snippet]) -> Vec<Problem> {
         if info.split(',').next() == Some("") {
             what += "\n    This block has no language, so it is tested as Rust. If it is not Rust, mark it as `text`.";
         } else if said.contains("Couldn't compile the test") {
-            what += "\n    If it is only a fragment, mark it as `rust,ignore`.";
+            what += "\n    If it needs the block before it, mark it as `rust,continue`. If it is only a fragment, mark it as `rust,ignore`.";
         }
         if ["`rand`", "rand::", "`gen_range`", "`gen_bool`"].iter().any(|it| said.contains(it))
             && said.contains("error[")

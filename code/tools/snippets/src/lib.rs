@@ -2,6 +2,7 @@
 //! them to the Playground.
 
 pub mod bundle;
+mod continued;
 pub mod deadline;
 mod doctests;
 pub mod editable;
@@ -13,4 +14,6 @@ mod program;
 pub mod recorded;
 pub mod run_buttons;
 
-pub use doctests::{Outcome, Snippet, compile, left_to_their_crates, run, snippets_of, test};
+pub use doctests::{
+    Outcome, Snippet, compile, left_to_their_crates, run, snippets_of, test, uncompilable,
+};

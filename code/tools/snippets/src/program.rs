@@ -42,8 +42,27 @@ pub(crate) fn ends_with_result(code: &str) -> bool {
 }
 
 /// mdBook decides in the same way.
-fn has_main(code: &str) -> bool {
+pub(crate) fn has_main(code: &str) -> bool {
     code.contains("fn main")
+}
+
+/// Removes the outermost `main` with its attributes.
+pub(crate) fn without_main(code: &str) -> String {
+    let tokens = tokens(code).unwrap_or_default();
+    let (mut start, mut at, mut is_main) = (0, 0, false);
+    while let Some(token) = tokens.get(at) {
+        is_main |= token.is("main") && at > 0 && tokens[at - 1].is("fn");
+        // An inner attribute belongs to the whole program.
+        let is_end = token.is(";") || token.is("{") || at > 0 && tokens[at - 1].is("!");
+        at = token.close.max(at) + 1;
+        if is_main && token.is("{") {
+            let bytes = tokens[start].offset_in(code)..tokens[at - 1].offset_in(code) + 1;
+            return [&code[..bytes.start], &code[bytes.end..]].concat();
+        } else if is_end && !is_main {
+            start = at;
+        }
+    }
+    code.to_owned()
 }
 
 /// Blanks the statements outside functions, so that only items remain. No line moves.

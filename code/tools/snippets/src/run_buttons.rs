@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 
 use crate::bundle::tokens::tokens_of_piece;
 use crate::bundle::{Bundle, Library, Sources};
+use crate::continued;
 use crate::editable::{self, Placed};
 use crate::playground::{self, LOCAL_ONLY, NARROW, Verdicts};
 use crate::program::{ends_with_result, has_only_tests, unhidden};
@@ -291,6 +292,7 @@ pub struct Runnable {
 
 /// Returns the snippets with a Run button that are meant to compile, and the programs of `{{#edit}}`.
 pub fn programs(project: &Project, page: &Document) -> Vec<Runnable> {
+    let page = &page.edited(&continued::edits(page));
     let (mut all, line) = (Vec::new(), |at| page.origin(at).line_of_page);
     for fence in runnable(page) {
         if !["compile_fail", "ignore", "no_run"].iter().any(|it| fence.says(it)) {
@@ -344,8 +346,10 @@ pub fn edits(
     if fences.is_empty() && open.is_empty() {
         return Ok(edits);
     }
-    for fence in fences {
-        let Button { words, bundle, recorded } = button(&unhidden(&fence.code))?;
+    edits.add(continued::edits(page));
+    let compiled = runnable(&page.edited(&edits));
+    for (fence, Fence { code, .. }) in fences.into_iter().zip(compiled) {
+        let Button { words, bundle, recorded } = button(&unhidden(&code))?;
         let opening = page.text()[fence.bytes.clone()].lines().next().unwrap_or_default();
         edits.insert(fence.bytes.start + opening.len(), words);
         edits.files.extend(bundle);

@@ -11,7 +11,7 @@ use pages::index::public::{Names, reason_for_page, text_in};
 
 use super::record::{self, Hashes};
 use super::settings::Settings;
-use super::{Import, doubts, files_below, is_page, named, names_anew, sites};
+use super::{Import, doubts, files_below, is_page, named, names_anew, sites, tree};
 
 /// The folders of `src/` whose pages opt in, one in each line. Without this record, withdrawing a folder's last public
 /// page would publish all its others.
@@ -57,9 +57,13 @@ impl Signs {
         note(project, name, selects)?;
         for (page, front_matter, text) in pages {
             let opts_in = front_matter.opts_in();
+            // The book's table of contents is no page, so the report need not name it.
+            let is_left_out = import.books.iter().any(|book| book.leaves_out(&page))
+                && tree::can_list(&from.join(&page));
             let is_selected = opts_in || settings.include(&page);
             if sites::is_unpublished(from, &page, &front_matter)
                 || settings.exclude(&page) && !opts_in
+                || is_left_out
             {
                 signs.excluded.insert(page);
             } else if selects && !is_selected {

@@ -7,10 +7,10 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use front::project::{Project, is_folder_of_a_tool};
-use pages::index::exercises::{Code, is_source};
+use pages::index::exercises::is_source;
 use pages::index::public::held_back::HeldBack;
 use pages::index::public::{
-    Commit, Files, Names, Reason, attachments, read_for, says_it_is_private, text_in,
+    Commit, Files, Names, Reason, attachments, linked_folder, read_for, says_it_is_private, text_in,
 };
 
 use super::{Import, doubts, files_below, is_markdown, is_page, named, questions};
@@ -54,7 +54,8 @@ pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Resul
     }
     let (used, of_hidden) = (attachments(&trial, &shown)?, attachments(&trial, &hidden)?);
     let included = read_for(&trial, &shown)?;
-    let code = code_of(&trial, &import.name, &all, &shown)?;
+    let Files { mut code, private } = files_of(&trial, &import.name, &all, &shown)?;
+    code.sources.extend(linked_programs(import, &used, &private, &mut names)?);
 
     let (mut selection, mut others) = (Selection::default(), Vec::new());
     for file in all {
@@ -89,14 +90,36 @@ pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Resul
     Ok(selection)
 }
 
-/// Returns the code of the pages that are `shown`, as a build will find it. `all` files of the notes are in `src/name`.
-fn code_of(trial: &Project, name: &str, all: &[String], shown: &[String]) -> Result<Code> {
+/// Decides on the files as a build will, given the pages that are `shown`. `all` files of the notes are in `src/name`.
+fn files_of(trial: &Project, name: &str, all: &[String], shown: &[String]) -> Result<Files> {
     fs::create_dir_all(trial.src()).and_then(|()| fs::write(trial.src().join("SUMMARY.md"), ""))?;
     let pages = all.iter().map(|file| format!("{name}/{file}")).filter(|file| is_page(file));
     let mut held_back = HeldBack::default();
     held_back.paths.extend(pages.filter(|page| !shown.contains(page)));
     let mut names = Names::with_record(trial.root(), held_back);
-    Ok(Files::of_owner(&trial.with_pages(shown.to_vec()), &mut names)?.code)
+    Files::of_owner(&trial.with_pages(shown.to_vec()), &mut names)
+}
+
+/// Returns the program of each folder among the `used` paths, in whatever language, from the root of the notebook.
+/// The `private` files, which are named from `src/`, do not count.
+fn linked_programs(
+    import: &Import<'_>,
+    used: &BTreeSet<String>,
+    private: &BTreeSet<String>,
+    names: &mut Names,
+) -> Result<Vec<String>> {
+    let (start, mut programs) = (format!("src/{}/", import.name), Vec::new());
+    // A link to a folder counts as a use of its index.
+    let folders = used.iter().filter_map(|it| it.strip_prefix(&start)?.strip_suffix("/index.html"));
+    for folder in folders {
+        for program in linked_folder::programs(&import.from, folder) {
+            if !private.contains(&import.below_src(&program)) && names.reason(&program)?.is_none() {
+                programs.push(format!("{start}{program}"));
+                break;
+            }
+        }
+    }
+    Ok(programs)
 }
 
 fn is_private(import: &Import<'_>, page: &str) -> bool {

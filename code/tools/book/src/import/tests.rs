@@ -1,5 +1,6 @@
 mod code;
 mod commits;
+mod existing;
 mod interruptions;
 mod mirror;
 mod released;

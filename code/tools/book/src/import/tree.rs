@@ -5,11 +5,13 @@ use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::{Heading, decoded, headings, plain};
+use front::course::{Entry, Item};
 use front::project::Project;
 use notes::dialects::{FrontMatter, property, visible, without_comments};
 use notes::document::Document;
 use pages::index::public::{Reason, reason_for_page};
 
+use super::books::Book;
 use super::original::has_open_comment;
 
 /// The tables of contents of other tools. They give an order, and are no pages.
@@ -29,11 +31,15 @@ pub(super) struct Node {
 /// The texts of the pages of a folder, by their paths from that folder.
 type Texts<'a> = BTreeMap<&'a str, &'a str>;
 
+/// The title and the chapters of each mdBook, by the path of its folder below `src/`.
+type Books = BTreeMap<String, (Option<String>, Vec<Node>)>;
+
 /// Reads the `public` pages of the folder with this path below `src`. Pages that cannot be listed are named in the `report`.
 pub(super) fn read(
     project: &Project,
     folder: &str,
     public: &BTreeSet<String>,
+    books: &[Book],
     report: &mut Vec<String>,
 ) -> Result<Option<Node>> {
     let src = &project.src();
@@ -71,7 +77,56 @@ pub(super) fn read(
             None => pages.push((name, without_comments(&Document::of(&text?)).text().to_owned())),
         }
     }
-    Ok(node(folder, pages.iter().map(|(name, text)| (&**name, &**text)).collect(), ""))
+    let texts: Texts<'_> = pages.iter().map(|(name, text)| (&**name, &**text)).collect();
+    let (public, mut of_books) = (texts.keys().copied().collect(), Books::new());
+    for book in books {
+        let root = format!("{folder}/{}", book.root).trim_end_matches('/').to_owned();
+        let chapters =
+            chapters(book.contents(&public)?, &|page| format!("{folder}/{}", book.path_of(page)));
+        of_books.insert(root, (book.title.clone(), chapters));
+    }
+    Ok(node(folder, texts, "", &mut of_books))
+}
+
+/// Returns the nodes of a book's table of contents. A part becomes a node without a page. `path` leads from `src/` to a page.
+fn chapters(items: Vec<Item>, path: &dyn Fn(&str) -> String) -> Vec<Node> {
+    let (mut nodes, mut is_in_part) = (Vec::<Node>::new(), false);
+    for item in items {
+        match item {
+            Item::Separator => {}
+            Item::Part(title) => {
+                nodes.push(chapter(Entry { title: plain(&title), ..Entry::default() }, path));
+                is_in_part = true;
+            }
+            // The unnumbered pages at the end of a book belong to no part.
+            Item::Entry(entry) => match nodes.last_mut() {
+                Some(part) if is_in_part && !entry.number.is_empty() => {
+                    part.children.push(chapter(entry, path));
+                }
+                _ => {
+                    nodes.push(chapter(entry, path));
+                    is_in_part = false;
+                }
+            },
+        }
+    }
+    nodes
+}
+
+fn chapter(entry: Entry, path: &dyn Fn(&str) -> String) -> Node {
+    let children = entry.children.into_iter().map(|child| chapter(child, path)).collect();
+    Node {
+        name: String::new(),
+        title: entry.title,
+        page: entry.page.as_deref().map(path),
+        children,
+    }
+}
+
+impl Node {
+    fn has(&self, page: &str) -> bool {
+        self.page.as_deref() == Some(page) || self.children.iter().any(|child| child.has(page))
+    }
 }
 
 /// Returns whether a file would get a line in SUMMARY.md if it were public.
@@ -117,7 +172,9 @@ fn is_contents(name: &str, text: &str) -> bool {
 }
 
 /// Returns the node of a folder, unless it has no page. `above` are the tables of contents of the folders around it.
-fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
+fn node(folder: &str, mut texts: Texts<'_>, above: &str, books: &mut Books) -> Option<Node> {
+    let (title, chapters) = books.remove(folder).unwrap_or_default();
+    texts.retain(|file, _| !chapters.iter().any(|it| it.has(&format!("{folder}/{file}"))));
     let name = folder.rsplit('/').next().unwrap_or(folder);
     let mut take = |wanted: &str| {
         let file = *texts.keys().find(|file| file.eq_ignore_ascii_case(wanted))?;
@@ -139,11 +196,14 @@ fn node(folder: &str, mut texts: Texts<'_>, above: &str) -> Option<Node> {
                 .push(leaf(path.trim_end_matches(".md"), Some((format!("{folder}/{path}"), text)))),
         }
     }
-    let inner = |(inner, texts)| node(&format!("{folder}/{inner}"), texts, &contents);
+    let inner = |(inner, texts)| node(&format!("{folder}/{inner}"), texts, &contents, books);
     children.extend(folders.into_iter().filter_map(inner));
     arrange(&mut children, &contents);
+    children.splice(..0, chapters);
     let own = own.map(|(file, text)| (format!("{folder}/{file}"), text));
-    (own.is_some() || !children.is_empty()).then(|| Node { children, ..leaf(name, own) })
+    let is_wanted = own.is_some() || !children.is_empty();
+    let node = leaf(name, own);
+    is_wanted.then(|| Node { title: title.unwrap_or(node.title), children, ..node })
 }
 
 /// Returns the title under which an import lists the page with this path and this text.

@@ -9,6 +9,7 @@
 //! | which files does a page use? | `uses` |
 //! | which files does the site get? | `site` |
 //! | which files go with private pages, so that git must not get them? | [`Files`] |
+//! | which file does a link to a folder mean? | [`linked_folder`] |
 //! | how is git told? | [`held_back`] for imported notes, and [`marked`] for all others |
 
 pub mod doubts;
@@ -18,6 +19,7 @@ mod git;
 pub mod held_back;
 mod ignored;
 mod inventory;
+pub mod linked_folder;
 pub mod marked;
 mod names;
 mod rules;
@@ -33,6 +35,7 @@ use anyhow::{Error, Result};
 use front::course::{is_of_the_course, listed_pages};
 use front::project::Project;
 use notes::dialects::FrontMatter;
+use notes::marks::Marks;
 use notes::problem::Problem;
 
 use super::imported::Imported;
@@ -92,6 +95,7 @@ impl Publication {
     /// Like [`Publication::of`], but by these rules.
     pub fn with(project: &Project, names: &mut Names) -> Result<Self> {
         Imported::read(project)?;
+        Marks::read(project)?;
         let mut private = BTreeMap::new();
         let mut doubts = Vec::from_iter(doubts::of_summary(project));
         for page in listed_pages(project).map_err(Error::msg)? {

@@ -21,7 +21,7 @@ use super::Vault;
 pub(crate) use foreign::foreign_box;
 pub(crate) use latex::Macros;
 pub use links::redirected;
-pub(crate) use links::{NOT_LISTED, NOWHERE, files_in};
+pub(crate) use links::{NOT_LISTED, NOWHERE, address, files_in, retarget, targets};
 use parsed::Parsed;
 
 /// Returns all that must change in a page.

@@ -7,6 +7,7 @@ use notes::document::Document;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use crate::bundle::tokens::tokens_of_piece;
+use crate::continued;
 use crate::passes::{Key, Passes, Test};
 use crate::program::{count_tests, unhidden, without_statements};
 
@@ -77,11 +78,13 @@ impl Snippet {
 
 /// Returns the blocks of a page that may have to be compiled.
 pub fn snippets_of(page: &Document) -> Vec<Snippet> {
-    let mut snippets = Vec::new();
+    let (page, mut snippets) = (page.edited(&continued::edits(page)), Vec::new());
     for (index, (event, bytes)) in page.events().iter().enumerate() {
         let Event::Start(Tag::CodeBlock(kind)) = event else { continue };
         let (info, first) = match kind {
-            CodeBlockKind::Fenced(info) => (info.to_string(), page.line_at(bytes.start) + 1),
+            CodeBlockKind::Fenced(info) => {
+                (continued::for_rustdoc(info), page.line_at(bytes.start) + 1)
+            }
             CodeBlockKind::Indented => (String::new(), page.line_at(bytes.start)),
         };
         if may_be_tested(&info) {

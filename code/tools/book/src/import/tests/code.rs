@@ -94,7 +94,6 @@ fn the_report_says_what_runs_what_does_not_and_what_fails() {
     assert_eq!(list("No page runs"), unrun);
     let failures = list(next::WILL_FAIL);
     let expected = [
-        ("README.md:3", "add a README.md there"),
         ("ex01/README.md:3", "`rust,ignore`"),
         ("ex02/README.md:5", "`< FILE`"),
         ("ex02/README.md:5", "`not_installed`"),

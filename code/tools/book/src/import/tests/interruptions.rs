@@ -10,6 +10,7 @@ fn interrupted(fixture: &Fixture) {
     let project = fixture.project();
     let (from, name, is_inside) = find(project, &project.root().join("v")).unwrap();
     let mut import = Import {
+        books: Vec::new(),
         project,
         from: from.clone(),
         name,

@@ -55,6 +55,13 @@ impl Names {
         Ok((!is_by_our_rules && self.ignored.has(name)?).then_some(Reason::Ignored))
     }
 
+    /// Returns whether a file has no reason to be private, and does not go with a private page either.
+    pub(super) fn is_public(&mut self, name: &str) -> Result<bool> {
+        let file = name.strip_prefix("src/").unwrap_or(name);
+        Ok(self.reason(name)?.is_none()
+            && self.stored.as_ref().is_some_and(|(_, marked)| marked.entry_for(file).is_none()))
+    }
+
     /// Returns whether git ignores a file, whatever other reason it has to be private.
     pub fn is_ignored(&mut self, name: &str) -> Result<bool> {
         self.ignored.has(name)

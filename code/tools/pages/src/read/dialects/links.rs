@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use front::course::markdown::decoded;
+use notes::document::Document;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use pulldown_cmark::{Event, LinkType, Tag};
 
@@ -21,14 +22,16 @@ pub(super) fn is_picture(file: &str) -> bool {
 }
 
 /// Returns the relative address of `file` on `page`.
-pub(super) fn address(page: &str, file: &str) -> String {
+pub(crate) fn address(page: &str, file: &str) -> String {
     let root = "../".repeat(beside("", page).matches('/').count());
     format!("{root}{}", utf8_percent_encode(&published(file), ESCAPED))
 }
 
 /// Redirects ordinary links to the published paths, and reports missing pages and pictures.
 pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, changes: &mut Edits) {
-    for (target, range) in targets(parsed).into_iter().filter(|link| !link.0.starts_with("[[")) {
+    for (target, range) in
+        targets(parsed.masked).into_iter().filter(|link| !link.0.starts_with("[["))
+    {
         let written = &parsed.text[range.clone()];
         let new = redirected(vault, page, &target).unwrap_or_else(|why| {
             changes.warn(range.start, format!("the link to {target} {why}"));
@@ -51,12 +54,7 @@ pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, chan
             let label = label.replace("\\|", "|");
             changes.replace(range, picture(&literal(&new.unwrap_or(target)), "", &label));
         } else if let Some(new) = new {
-            // A backslash may have escaped a part of the target.
-            let whole = || Some(written.rfind("](")? + 2..written.len() - 1);
-            if let Some(at) = written.rfind(&target).map(|at| at..at + target.len()).or_else(whole)
-            {
-                changes.replace(range.start + at.start..range.start + at.end, new);
-            }
+            retarget(parsed.text, range, &target, new, changes);
         }
     }
     for at in parsed.signs(']') {
@@ -72,12 +70,28 @@ pub(super) fn translate(vault: &Vault<'_>, page: &str, parsed: &Parsed<'_>, chan
     }
 }
 
+/// Replaces the `old` target of the link that has this `range` of a text.
+pub(crate) fn retarget(
+    text: &str,
+    range: Range<usize>,
+    old: &str,
+    new: String,
+    changes: &mut Edits,
+) {
+    let written = &text[range.clone()];
+    // A backslash may have escaped a part of the target.
+    let whole = || Some(written.rfind("](")? + 2..written.len() - 1);
+    if let Some(at) = written.rfind(old).map(|at| at..at + old.len()).or_else(whole) {
+        changes.replace(range.start + at.start..range.start + at.end, new);
+    }
+}
+
 /// Returns the targets of links and pictures, each with the place that spells it out.
-fn targets(parsed: &Parsed<'_>) -> Vec<(String, Range<usize>)> {
-    let definitions = parsed.masked.definitions().iter();
+pub(crate) fn targets(page: &Document) -> Vec<(String, Range<usize>)> {
+    let definitions = page.definitions().iter();
     let mut targets: Vec<_> =
         definitions.map(|(_, it)| (it.target.clone(), it.bytes.clone())).collect();
-    for (event, range) in parsed.events {
+    for (event, range) in page.events() {
         if let Event::Start(
             Tag::Link { link_type: LinkType::Inline, dest_url, .. }
             | Tag::Image { link_type: LinkType::Inline, dest_url, .. },
@@ -86,7 +100,7 @@ fn targets(parsed: &Parsed<'_>) -> Vec<(String, Range<usize>)> {
             targets.push((dest_url.to_string(), range.clone()));
         }
     }
-    for (tag, range) in parsed.masked.tags() {
+    for (tag, range) in page.tags() {
         if ["a", "audio", "img", "source", "video"].iter().any(|name| tag.opens(name)) {
             targets.extend(tag.values(&["src", "href"]).pop().map(|it| (it, range.clone())));
         }
