@@ -2,6 +2,7 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::decoded;
@@ -61,6 +62,9 @@ impl<'a> Vault<'a> {
             && !path.contains(':')
             && match self.find(page, &name) {
                 Some(file) => self.is_private(file),
+                None if path.ends_with('/') || Path::new(path).extension().is_none() => {
+                    self.is_private_folder(&beside(page, &name))
+                }
                 None => {
                     name.ends_with(".md")
                         && (self.is_absent(&name)
@@ -83,6 +87,12 @@ impl<'a> Vault<'a> {
         self.cache.project().left_out().contains(page)
             || FrontMatter::of(&self.cache.inputs.text(page)).is_private() == Ok(true)
             || self.records().0.entry_for(page).is_some()
+    }
+
+    /// Returns whether a folder's README is private, or whether this clone may lack the folder for that reason.
+    fn is_private_folder(&self, folder: &str) -> bool {
+        ["README.md", "index.md"].iter().any(|page| self.is_private(&format!("{folder}/{page}")))
+            || self.may_lack(folder) && !self.cache.project().src().join(folder).exists()
     }
 
     /// Returns whether a missing page may be a private one, because this is a clone, and its folder has such pages.

@@ -35,6 +35,7 @@ mod tests {
             ("[py](py)", "[py](../log/py/main.py)"),
             ("[a](./rs/)", "[a](../log/rs/src/main.rs)"),
             ("[go]: <my go>", "[go]: <../log/my%20go/node.go>"),
+            ("[a](two)", "[a](../log/two/src/bin/x.rs)"),
             ("[a](notes)", "[a](../log/notes/b.md)"),
             ("[a](told/)", "[a](../log/told/public.py)"),
             ("[a](draft) [b](ignored) [c](own/)", "[a](draft) [b](ignored) [c](own/)"),
@@ -42,7 +43,8 @@ mod tests {
         let text = cases.map(|(link, _)| link).join("\n\n");
         let summary = "- [L](log/README.md)\n- [B](log/notes/b.md)\n- [A](log/notes/a.md)\n- [O](log/own/README.md)\n";
         let empty = "py/a.py py/main.py rs/build.rs rs/src/main.rs notes/a.md notes/b.md notes/main.py told/main.py \
-            told/public.py draft/README.md draft/main.py ignored/main.py own/README.md own/main.py";
+            told/public.py draft/README.md draft/main.py ignored/main.py own/README.md own/main.py \
+            two/src/lib.rs two/src/bin/x.rs";
         let empty: Vec<_> = empty.split(' ').map(|file| format!("src/log/{file}")).collect();
         let mut files = vec![
             ("src/SUMMARY.md", summary),

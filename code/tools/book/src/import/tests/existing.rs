@@ -2,7 +2,7 @@
 
 use notes::marks;
 
-use super::commits::{repository, staged};
+use super::commits::{git, repository, staged};
 use super::*;
 
 const CONTENTS: &str = "# Summary\n\n[Preface](README.md)\n\n- [Time](time/overview.md)\n  - [Clocks](./clocks.md)\n\n\
@@ -78,6 +78,21 @@ fn marked_blocks_are_named_and_stay_marked_until_they_change() {
         write(&fixture, &file, page.replace("f(g)", "f(i)"));
         assert!(import(&fixture, at).0.contains(next::WILL_FAIL));
     }
+}
+
+#[test]
+#[ignore = "needs git"]
+fn a_link_to_a_private_folder_fails_no_test_here_or_in_a_clone() {
+    let fixture = repository(&[
+        ("v/README.md", "[1](one/) [2](one)"),
+        ("v/one/README.md", "---\npublish: false\n---\n"),
+        ("v/one/main.py", "SECRET"),
+    ]);
+    let report = import(&fixture, "v").0;
+    assert!(!report.contains(next::WILL_FAIL) && !staged(&fixture).contains("SECRET"), "{report}");
+    git(&fixture, "clean --force -d -X");
+    assert!(!fixture.project().src().join("v/one").exists());
+    assert_eq!(crate::links::check(fixture.project(), &fixture.pages()).unwrap().1, []);
 }
 
 #[test]

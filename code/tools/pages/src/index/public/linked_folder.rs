@@ -16,8 +16,8 @@ const LANGUAGES: [&str; 22] = [
     "c", "cc", "clj", "cpp", "cs", "erl", "ex", "exs", "go", "hs", "ipynb", "java", "js", "kt",
     "ml", "py", "rb", "rs", "scala", "swift", "ts", "zig",
 ];
-/// The names with which a program begins, from the likeliest.
-const STARTS: [&str; 3] = ["main", "__main__", "lib"];
+/// The names of the files with which a program begins, or of their folder, from the likeliest.
+const STARTS: [&str; 4] = ["main", "__main__", "bin", "lib"];
 
 /// Returns the file below `src/` for which a `target` on an owner's `page` stands, if it names such a folder.
 pub fn file_for(vault: &Vault<'_>, page: &str, target: &str) -> Result<Option<String>> {
@@ -61,8 +61,11 @@ pub fn programs(root: &Path, folder: &str) -> Vec<String> {
             && !pages.iter().any(|page| file.starts_with(Path::new(page).with_file_name("")))
     });
     files.sort_by_cached_key(|file| {
-        let stem = Path::new(file).file_stem().unwrap_or_default();
-        let start = STARTS.iter().position(|start| stem.eq_ignore_ascii_case(start));
+        let path = Path::new(file);
+        let stem = path.file_stem().unwrap_or_default();
+        let start = STARTS.iter().position(|start| {
+            stem.eq_ignore_ascii_case(start) || path.with_file_name("").ends_with(start)
+        });
         (start.unwrap_or(STARTS.len()), file.matches('/').count())
     });
     files
