@@ -46,6 +46,9 @@ jobs:
       # Says where this copy will stand, and fails clearly where Pages is switched off.
       - id: pages
         uses: actions/configure-pages@v6
+      # The grader's runtime, if the owner's log has a graded project in Python.
+      - if: hashFiles('src/**/distsys/grader.wasm.gz') != ''
+        run: python3 -m pip install wasmtime
       # With a PDF of each chapter. The job fails if one cannot be made, if solutions cannot be hidden safely, or if
       # Pyodide cannot be downloaded.
       - run: cargo book pdf

@@ -1,5 +1,7 @@
 //! Projects whose notebook has moved to another folder.
 
+use crate::folders::absolute;
+use crate::new::log;
 use anyhow::{Context, Result};
 use front::project::Project;
 use std::fs;
@@ -7,14 +9,18 @@ use std::path::Path;
 use toml_edit::visit_mut::{self, VisitMut};
 use toml_edit::{DocumentMut, Item, KeyMut, Value};
 
-/// Corrects the path of the notebook in a project's Cargo.toml if the notebook has moved, and
-/// reports it.
+/// Corrects the path of the notebook in a project's Cargo.toml if either has moved, and
+/// reports it. In the log, an absolute path is wrong too, because no clone has it.
 pub(crate) fn fix_notebook_path(project: &Project, folder: &Path) -> Result<()> {
     let path = folder.join("Cargo.toml");
     let name = || path.display().to_string();
     let text = fs::read_to_string(&path).with_context(name)?;
-    let code = project.code().display().to_string();
-    let exists = |old: &str| folder.join(old).join("Cargo.toml").is_file();
+    let folder = absolute(folder)?;
+    let code = log::path_to_code(project, &folder);
+    let exists = |old: &str| {
+        folder.join(old).join("Cargo.toml").is_file()
+            && !(log::contains(project, &folder) && Path::new(old).has_root())
+    };
     let Some(fixed) = with_new_path(&text, &code, exists) else { return Ok(()) };
     front::files::replace(&path, fixed).with_context(name)?;
     eprintln!("The notebook has moved: {} says now that it is in {code}.", path.display());
@@ -77,6 +83,22 @@ mod tests {
         assert_eq!(with_new_path(OLD, "/new/code", |old| old == "/old/code"), None);
         let git = "[dependencies]\ndistsys = { git = \"/old\" }";
         assert_eq!(with_new_path(git, "/new/code", |_| false), None);
+    }
+
+    #[test]
+    fn a_project_that_has_moved_into_the_log_gets_relative_paths() {
+        let root = tempfile::tempdir().unwrap();
+        let project = Project::at(root.path());
+        let folder = project.src().join("mine");
+        let manifest =
+            OLD.replace("/old/code", &project.code().display().to_string().replace('\\', "/"));
+        for folder in [&folder, &project.code()] {
+            fs::create_dir_all(folder).unwrap();
+            fs::write(folder.join("Cargo.toml"), &manifest).unwrap();
+        }
+        fix_notebook_path(&project, &folder).unwrap();
+        let fixed = fs::read_to_string(folder.join("Cargo.toml")).unwrap();
+        assert_eq!(fixed, OLD.replace("/old/code", "../../code"));
     }
 
     #[test]

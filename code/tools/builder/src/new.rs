@@ -1,5 +1,7 @@
 //! `cargo book new`: creates a project from a template.
 
+pub(crate) mod log;
+
 use crate::folders::{absolute, quoted};
 use crate::reference::{Library, reference};
 use crate::{ladder, projects};
@@ -37,6 +39,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
             "a project for Python has its own copy of the grader: leave out --git"
         );
         starters::write(&project.code(), template.name, &folder)?;
+        log::add(&project, &folder, template.title)?;
         println!("{} is yours to write: main.py in {}.\n", template.title, folder.display());
         println!("  cd {}\n  python3 -m pip install wasmtime\n  python3 main.py", quoted(&folder));
         return Ok(());
@@ -44,6 +47,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     write(&project, template, &folder, git)?;
     // Before the first line, because the program ends if its output is closed.
     projects::remember(&project, &folder);
+    log::add(&project, &folder, template.title)?;
     println!("{} is yours to write: src/lib.rs in {}.\n", template.title, folder.display());
     println!("  cd {}\n  cargo test", quoted(&folder));
     println!("\nThe first time, that compiles the simulator and the grader, too.");
@@ -51,12 +55,15 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
 }
 
 /// Returns the absolute path of a new project's folder. Fails if the folder is not empty, or is
-/// inside the notebook.
+/// inside the notebook but outside the log.
 fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
     let folder = absolute(folder)?;
     let name = folder.display();
-    if folder.starts_with(project.root()) && !folder.starts_with(project.target()) {
-        bail!("{name} is inside the notebook: choose a folder beside it, as in ../my-raft");
+    let is_allowed = log::contains(project, &folder) || folder.starts_with(project.target());
+    if folder.starts_with(project.root()) && !is_allowed {
+        bail!(
+            "{name} is inside the notebook, but not among its pages: choose a folder such as src/log/my-raft or ../my-raft"
+        );
     }
     match fs::read_dir(&folder).map(Iterator::count) {
         Ok(1..) => bail!(
@@ -74,13 +81,16 @@ pub(crate) fn write(
     folder: &Path,
     git: Option<String>,
 ) -> Result<()> {
-    let code = project.code().display().to_string();
-    let source = git.map_or(Source::Path(code), Source::Git);
+    let source = git.map_or(Source::Path(log::path_to_code(project, folder)), Source::Git);
     let library = Library::read(&project.code())?;
     let files = files_of(template, &project.code(), &library, &package_name(folder), &source)?;
     for (name, mut text) in files {
         if name == "Cargo.toml" && !front::owner::modules_in_library(project).is_empty() {
             text = text.replacen("default-features = false, ", "", 1);
+        }
+        if name == "README.md" {
+            // Its Rust consists of declarations, which must not be tested if the README becomes a page.
+            text = text.replace("```rust\n", "```rust,ignore\n");
         }
         let path = folder.join(name);
         let parent = path.parent().unwrap_or(folder);

@@ -29,6 +29,11 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
                 let is_met = succeeds(&python, &["-c", "import anki.collection"]);
                 (is_met, " (pip install anki; PYTHON names the interpreter)")
             }
+            "pytest" | "wasmtime" => {
+                let python = std::env::var("PYTHON").unwrap_or_else(|_| "python3".into());
+                let is_met = succeeds(&python, &["-c", &format!("import {need}")]);
+                (is_met, " (install it with pip; PYTHON names the interpreter)")
+            }
             "network namespaces" => (can_make_namespaces(), " (Linux, root and iproute2)"),
             _ => (false, ""),
         };

@@ -4,7 +4,9 @@ use anyhow::Result;
 use front::owner;
 use front::project::Project;
 use notes::page::Page;
+use pages::index::exercises::Suites;
 use pages::index::small_zoo;
+use pages::output::exercise_index;
 use pages::steps::{buttons, runs};
 use snippets::editable::{self, Recorded};
 use snippets::externs::Externs;
@@ -15,6 +17,7 @@ use crate::{CheckResult, Summary, marked_and_plain, modules};
 
 /// Makes the checks, and those of the owner's work first. Returns the passes for the notebook's present state.
 pub(crate) fn check(project: &Project, sum: &mut Summary) -> Result<Passes> {
+    exercise_index::renew(project);
     Passes::forget_if_asked(project)?;
     runs::dates::renew(project);
     let mut externs = None;
@@ -51,7 +54,7 @@ struct Tester<'a> {
 }
 
 impl Tester<'_> {
-    /// Tests the snippets, the programs to edit and the runs on these pages.
+    /// Tests the snippets, the programs to edit and the runs on these pages, and the code beside them.
     fn test(&self, pages: &[Page]) -> Result<CheckResult> {
         let mut outcome = self.snippets(pages)?;
         let whole: Vec<_> = pages.iter().map(|page| page.shown(self.project)).collect();
@@ -59,7 +62,7 @@ impl Tester<'_> {
         // Also with DISTSYS_FRESH, because the house rules run each recorded program again.
         let recorded = Recorded::Counts;
         outcome.add(editable::test(self.project, &whole, self.crates, self.passes, recorded)?);
-        outcome.add(runs::check(self.project, pages, self.passes));
+        outcome.add(runs::check(self.project, pages, &Suites::of(self.project)?, self.passes));
         Ok(if_any(outcome))
     }
 

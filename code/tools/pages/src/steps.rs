@@ -1,6 +1,7 @@
 //! The steps from the model of a page to the text that mdBook renders. `Steps::edits` lists them.
 
 mod age;
+mod answers;
 pub mod buttons;
 mod dedent;
 pub mod diagrams;
@@ -110,6 +111,7 @@ impl<'a> Steps<'a> {
             forms::edits(page, &Forms::of(outline, path)),
             self.all_drawn(page, self.runs.edits(page))?,
             editions::edits(page),
+            answers::edits(page, &answers::of_page(outline, path)),
             python::edits(page, cache)?,
             tables::edits(page, &tables::of_page(outline, path)),
             tables::without_secret_terms(page, self.withheld.places()),
@@ -127,8 +129,9 @@ impl<'a> Steps<'a> {
     fn taken_from_others(&self, path: &str) -> String {
         let places: Vec<_> = self.zoo.riddles(path).map(|it| self.zoo.place_of(it)).collect();
         let secret = (path == GLOSSARY).then(|| self.withheld.places());
+        let answers = answers::of_page(self.outline, path);
         format!(
-            "{:?}",
+            "{answers:?} {:?}",
             (Forms::of(self.outline, path), tables::of_page(self.outline, path), places, secret)
         )
     }

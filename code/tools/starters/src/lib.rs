@@ -1,5 +1,6 @@
 //! The texts and files of the projects for Python. Steps and requirements are those of the Rust project.
 
+mod progress;
 mod reference;
 mod wording;
 
@@ -9,6 +10,7 @@ use std::path::Path;
 use anyhow::{Context as _, Error, Result, ensure};
 use templates::{Template, python_names};
 
+pub use progress::progress;
 pub use reference::class_of;
 
 /// The path of the compiled grader, in a project and below `code/python`.

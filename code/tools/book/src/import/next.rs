@@ -9,7 +9,7 @@ use anyhow::Result;
 use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
-use pages::index::exercises::{Exercises, Placed, Program};
+use pages::index::exercises::{Exercises, Placed, Program, Suites, Task};
 use pages::index::outline::Outline;
 use pages::index::public::held_back::HeldBack;
 use pages::index::public::{Names, Publication};
@@ -61,6 +61,10 @@ fn of_programs(project: &Project, name: &str, record: &HeldBack) -> Result<Vec<S
     failures.sort_by_key(|problem| (problem.file.clone(), problem.line));
 
     let mut will_run: Vec<_> = due.iter().map(|placed| placed.place.to_string()).collect();
+    let suites = Suites::of(&public)?;
+    for (page, program) in suites.programs().filter(|(page, _)| is_inside(page)) {
+        will_run.push(format!("src/{page}: the tests of {}", project.name_of(program.path())));
+    }
     let held_back = record
         .pages
         .iter()
@@ -75,6 +79,8 @@ fn of_programs(project: &Project, name: &str, record: &HeldBack) -> Result<Vec<S
     }
     let mut lines =
         [listed(WILL_RUN, &will_run), unrun_lines(&unrun), listed(WILL_FAIL, &failures)].concat();
+    let unportable = exercises.unportable().into_iter().filter(|(page, _)| is_inside(page));
+    lines.extend(unportable.map(|(_, advice)| format!("warning: {advice}.")));
     if !packages.is_empty() {
         lines.push(format!(
             "warning: GitHub's Python lacks {}: add a step with `pip install` to both jobs of .github/workflows/pages.yml.",
@@ -150,9 +156,12 @@ fn of_run(
     placed: &Placed,
     packages: &mut BTreeSet<String>,
 ) -> Vec<Problem> {
+    if placed.run.task == Task::Grade {
+        return Vec::new();
+    }
     let needs = exercises.needs(&placed.run);
     let mut reasons = Vec::new();
-    if needs.reads_input && placed.run.input.is_none() {
+    if needs.reads_input && placed.run.input.is_none() && placed.run.task == Task::Run {
         reasons.push(
             "if this program asks for input, it gets none: end the directive with `< FILE`".into(),
         );

@@ -9,21 +9,26 @@
 //! | to which page does a source file belong? | `folders` |
 //! | which programs does no page run? | [`Exercises::unrun`] |
 //! | which exercises are there? | [`Exercises::list`] |
+//! | which tests run with a page? | [`Suites`] |
+//! | is a folder a graded project? | `graded` |
 
 mod folders;
+mod graded;
 mod list;
 mod needs;
+mod numbers;
 mod package;
 mod program;
 mod python;
 mod run;
+mod suites;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use front::course::markdown::headings;
+use front::course::markdown::{headings, plain};
 use front::course::{Exercise, is_of_the_course};
 use front::project::{Project, clean};
 use notes::document::Document;
@@ -38,7 +43,8 @@ pub use list::OwnExercise;
 pub use needs::Needs;
 pub(crate) use needs::Sources;
 pub use program::{Program, is_source};
-pub use run::{Run, Target, split};
+pub use run::{Run, Target, Task, split};
+pub use suites::Suites;
 
 /// What a page says about programs.
 #[derive(Default)]
@@ -46,6 +52,8 @@ pub(crate) struct Mentions {
     runs: Vec<Mention>,
     /// The files and folders to which it links, from the root of the notebook.
     links: Vec<String>,
+    /// The numbers of the exercises that its first heading names.
+    numbers: Vec<u32>,
 }
 
 /// A `{{#run}}`.
@@ -58,7 +66,7 @@ struct Mention {
     exercise: Option<u32>,
 }
 
-kept!(Mentions { runs, links });
+kept!(Mentions { runs, links, numbers });
 kept!(Mention { file, line, words, exercise });
 
 impl Mentions {
@@ -80,6 +88,8 @@ impl Mentions {
         if !is_of_the_course(published.name()) {
             let file = |target: &str| file_at(published.name(), target.trim_end_matches('/'));
             mentions.links = published.links().iter().map(|link| file(&link.target)).collect();
+            let title = headings(published.text()).first().map(|first| plain(&first.text));
+            mentions.numbers = numbers::in_title(&title.unwrap_or_default());
         }
         mentions
     }
@@ -205,8 +215,8 @@ impl<'a> Exercises<'a> {
                 path.push('/');
             }
             let quote = if path.contains(char::is_whitespace) { "\"" } else { "" };
-            let input =
-                if self.sources.of_program(&program).reads_input { " < input.txt" } else { "" };
+            let reads_input = !program.is_graded() && self.sources.of_program(&program).reads_input;
+            let input = if reads_input { " < input.txt" } else { "" };
             let line = format!("{{{{#run {quote}{path}{quote}{input}}}}}");
             Unrun { page: page.into(), program, line }
         };

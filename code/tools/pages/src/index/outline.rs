@@ -1,5 +1,6 @@
 //! The notebook as a whole: its chapters, and the facts of all pages. The tables are made from these.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Error, Result};
@@ -8,6 +9,7 @@ use front::project::Project;
 use notes::document::Document;
 use notes::problem::Problem;
 
+use super::exercises::{Exercises, OwnExercise};
 use super::facts::Facts;
 use super::questions::Questions;
 use super::withheld::Withheld;
@@ -23,6 +25,7 @@ pub struct Outline<'a> {
     pub(crate) pages: BTreeMap<String, Facts>,
     /// Those of them that are in a chapter.
     pub(crate) in_chapters: BTreeSet<String>,
+    own_exercises: OnceCell<Vec<OwnExercise>>,
 }
 
 impl<'a> Outline<'a> {
@@ -48,7 +51,7 @@ impl<'a> Outline<'a> {
         let course = Course::of(cache.project(), &stated).map_err(Error::msg)?;
         let in_chapters =
             course.chapters.iter().flat_map(|it| it.pages()).map(str::to_owned).collect();
-        Ok(Self { reader, course, pages, in_chapters })
+        Ok(Self { reader, course, pages, in_chapters, own_exercises: OnceCell::new() })
     }
 
     pub(crate) fn cache(&self) -> &Cache<'a> {
@@ -58,6 +61,11 @@ impl<'a> Outline<'a> {
     /// Returns the page with this path below `src/` as it is published. Its includes are not expanded.
     pub fn prose(&self, path: &str) -> Result<Document> {
         Ok(self.reader.page(path)?.prose.clone())
+    }
+
+    /// Returns the owner's exercises. They are looked for only once.
+    pub(crate) fn own_exercises(&self) -> &[OwnExercise] {
+        self.own_exercises.get_or_init(|| Exercises::of(self).list())
     }
 
     pub(crate) fn questions(&self) -> Questions<'_> {

@@ -30,6 +30,7 @@ use snippets::editable::Recorded;
 use snippets::passes::{FRESH, Key, Passes, is_fresh_run};
 use snippets::{Snippet, editable, own_crate, snippets_of};
 
+use crate::index::exercises::Suites;
 use crate::index::imported::{Imported, PLAIN_BLOCKS_ARE_TEXT};
 use crate::index::public::{doubts, uncommitted};
 use crate::index::small_zoo;
@@ -90,6 +91,7 @@ pub(crate) fn stand_ins(
     let whole: Vec<_> = pages.iter().map(|page| page.with_includes(project)).collect();
     let shown: Vec<_> = whole.iter().map(visible).collect();
     let imported = Imported::read(project)?;
+    let suites = Suites::of(project)?;
     let is_own_crate_unused = !shown.iter().any(uses_own_crate);
     let passes = Passes::open(project, crates)?;
     let own_crate = owner::has_crate(project).then(|| own_crate::key(&passes).remembered());
@@ -109,7 +111,7 @@ pub(crate) fn stand_ins(
         snippet_count += all.iter().filter(|snippet| !snippet.info.contains("ignore")).count();
         let mut keys: Vec<_> = snippets.iter().map(|snippet| snippet.key(&passes)).collect();
         keys.extend(editable::keys(project, &shown[i], &passes));
-        keys.extend(runs::key(project, page, &passes));
+        keys.extend(runs::key(project, page, &suites, &passes));
         let counts: Vec<_> = keys.iter().filter_map(Key::remembered).collect();
         remembered += counts.iter().sum::<usize>();
         let has_mistakes = !mistakes(project, page, whole).is_empty()
@@ -250,9 +252,10 @@ impl Job {
         let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };
         failures.extend(editable::test(project, &shown, &self.crates, &passes, recorded)?.problems);
         failures.extend(own_crate::uncompiled(project, &shown, &self.crates)?);
+        let suites = Suites::of(project)?;
         let messages = |(page, whole): (&Page, &Document)| {
             let mut mistakes = mistakes(project, page, whole);
-            mistakes.extend(runs::check(project, slice::from_ref(page), &passes).problems);
+            mistakes.extend(runs::check(project, slice::from_ref(page), &suites, &passes).problems);
             let failures = failures.iter().filter(|failure| failure.file == page.name);
             mistakes.iter().chain(failures).map(Problem::to_string).collect()
         };

@@ -20,16 +20,18 @@ use crate::steps::runs::own;
 pub fn run(project: &Project, arguments: &[OsString]) -> Result<()> {
     shell::end_when_output_closes();
     let outline = Outline::kept(project, true)?;
-    let list = Exercises::of(&outline).list();
+    let list = outline.own_exercises();
     let Some((name, options)) = arguments.split_first() else {
-        list.iter().for_each(|exercise| print_line(&outline.course, exercise));
+        let rows = list.iter().flat_map(|exercise| exercise.rows(project));
+        rows.for_each(|row| print_line(&outline.course, &row));
         return Ok(());
     };
-    let Run { target, input } = find(project, &outline.course, &list, &name.to_string_lossy())?;
+    let Run { target, input, task } =
+        find(project, &outline.course, list, &name.to_string_lossy())?;
     let mut command = match target {
         Target::Program(program, arguments) => {
             let name = project.name_of(program.path());
-            let mut command = own::command(project, &program).context(name)?;
+            let mut command = own::command(project, &program, task).context(name)?;
             // Only the course's programs are known to take a teacher's seed.
             command
                 .args(if options.is_empty() { arguments } else { Vec::new() })
@@ -62,7 +64,11 @@ fn print_line(course: &Course, exercise: &OwnExercise) {
     } else {
         command_for(exercise)
     };
-    print_row(*number, course.chapter_of(page), [title, kind, &command]);
+    // An answer belongs to the chapter of its question.
+    let question =
+        number.and_then(|it| course.exercises.find(it)).filter(|it| it.is_of_the_course());
+    let chapter = course.chapter_of(question.map_or(page, |question| &question.page));
+    print_row(*number, chapter, [title, kind, &command]);
 }
 
 /// Returns the run of the exercise or the program with this name.
@@ -70,6 +76,10 @@ fn find(project: &Project, course: &Course, list: &[OwnExercise], typed: &str) -
     let path = clean(typed.replace('\\', "/").as_ref());
     let name = crate::paths::with_slashes(path.strip_prefix("src").unwrap_or(&path));
     let name = name.parse::<u32>().map_or(name, |number| number.to_string());
+    let rows = list.iter().map(|exercise| exercise.rows(project)).filter(|rows| rows.len() > 1);
+    if let Some(row) = rows.flatten().find(|row| row.name == name) {
+        return only_run(project, &row);
+    }
     let mut found: Vec<_> =
         list.iter().filter(|exercise| exercise.names().contains(&name)).collect();
     // Of two logs with one number, the one with the heading is meant.
@@ -78,7 +88,14 @@ fn find(project: &Project, course: &Course, list: &[OwnExercise], typed: &str) -
         found.retain(|exercise| exercise.page == first.page);
     }
     match found[..] {
-        [exercise] => only_run(project, exercise),
+        [exercise] => {
+            let run = only_run(project, exercise)?;
+            let rows = exercise.rows(project);
+            for other in rows.iter().filter(|row| !row.runs.contains(&run)) {
+                eprintln!("note: `{}` runs another program of this exercise", command_for(other));
+            }
+            Ok(run)
+        }
         [] if !project.src().join(&name).exists() => bail!(no_such(typed, &course.exercises)),
         [] => Run::read(project, "src/SUMMARY.md", &format!("\"./{name}\"")).map_err(Error::msg),
         _ => {

@@ -8,7 +8,7 @@ use front::project::Project;
 use notes::document::Document;
 use notes::problem::Problem;
 
-use crate::index::exercises::{Exercises, OwnExercise, Target};
+use crate::index::exercises::{OwnExercise, Target};
 use crate::index::outline::Outline;
 use crate::index::public::Publication;
 use crate::read::generated;
@@ -21,8 +21,11 @@ const BLOCK: &str = "own exercises";
 /// Returns the text that the file should have, or `None` if it is not needed. The owner's text around the table stays.
 pub fn wanted(project: &Project) -> Result<Option<String>> {
     let public = Publication::of(project)?.project;
-    let outline = Outline::read(&public, true)?;
-    let list = Exercises::of(&outline).list();
+    wanted_for(&Outline::read(&public, true)?)
+}
+
+fn wanted_for(outline: &Outline<'_>) -> Result<Option<String>> {
+    let (project, list) = (outline.cache().project(), outline.own_exercises());
     let path = project.root().join(FILE);
     let old = if path.exists() {
         shell::read_text(&path).context(FILE)?.replace("\r\n", "\n")
@@ -31,7 +34,7 @@ pub fn wanted(project: &Project) -> Result<Option<String>> {
     } else {
         format!("# My exercises\n\n<!-- generated: {BLOCK} -->\n<!-- end -->\n")
     };
-    let (old, table) = (Document::of(&old), table(project, &list));
+    let (old, table) = (Document::of(&old), table(project, list));
     if let Some(block) =
         generated::blocks(&old).iter().find(|block| block.name == BLOCK && block.is_edited(&table))
     {
@@ -44,9 +47,31 @@ pub fn wanted(project: &Project) -> Result<Option<String>> {
 
 /// Brings the file up to date, and returns whether that has changed it.
 pub fn write(project: &Project) -> Result<bool> {
+    store(project, wanted(project)?)
+}
+
+/// Brings the file up to date at the start of a test, or in a build whose outline is not that of the public pages.
+pub fn renew(project: &Project) {
+    // The build or the test itself reports what cannot be read.
+    if let Ok(publication) = Publication::of(project)
+        && let Ok(outline) = publication.outline(true)
+    {
+        renew_from(&outline);
+    }
+}
+
+/// Like [`renew`], given the outline of the public pages with their solutions. An outdated table is no reason to stop.
+pub(crate) fn renew_from(outline: &Outline<'_>) {
+    if let Err(error) = wanted_for(outline).and_then(|text| store(outline.cache().project(), text))
+    {
+        eprintln!("warning: {error:#}");
+    }
+}
+
+fn store(project: &Project, wanted: Option<String>) -> Result<bool> {
     let path = project.root().join(FILE);
     let old = shell::read_text(&path).ok().map(|text| text.replace("\r\n", "\n"));
-    let Some(text) = wanted(project)?.filter(|text| Some(text) != old.as_ref()) else {
+    let Some(text) = wanted.filter(|text| Some(text) != old.as_ref()) else {
         return Ok(false);
     };
     front::files::replace(&path, text).context(FILE)?;
@@ -56,7 +81,7 @@ pub fn write(project: &Project) -> Result<bool> {
 fn table(project: &Project, list: &[OwnExercise]) -> String {
     let mut table =
         String::from("| No. | Exercise | Code | Command |\n| --: | --- | --- | --- |\n");
-    for exercise in list {
+    for exercise in &Vec::from_iter(list.iter().flat_map(|exercise| exercise.rows(project))) {
         let mut code = Vec::new();
         for run in &exercise.runs {
             let path = match &run.target {
@@ -67,7 +92,7 @@ fn table(project: &Project, list: &[OwnExercise]) -> String {
             code.push(link(&name, "../", &project.name_of(&path), ""));
         }
         code.dedup();
-        let number = exercise.number.map_or_default(|number| number.to_string());
+        let number = exercise.label();
         let command = if code.is_empty() {
             String::new()
         } else {

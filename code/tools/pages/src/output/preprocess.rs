@@ -27,8 +27,8 @@ use super::chapters::StandIns;
 use super::settings::Settings;
 use super::stage::{HIDING_MARK, Stage};
 use super::{
-    cards, chapters, dead_links, exercise, left_out, notice, previews, prose, pyodide, refusals,
-    theme, turns,
+    cards, chapters, dead_links, exercise, exercise_index, left_out, notice, previews, prose,
+    pyodide, refusals, theme, turns,
 };
 use crate::index::outline::{self, Outline};
 use crate::index::public::held_back::HeldBack;
@@ -102,6 +102,7 @@ fn test(project: &Project, config: &Value) -> Result<String> {
             .collect::<Vec<_>>(),
     );
     exercise::unrun_notes(project).iter().for_each(|note| eprintln!("{note}"));
+    exercise_index::renew(project);
     Passes::forget_if_asked(project)?;
     runs::dates::renew(project);
     let crates = Externs::build(project)?.arguments();
@@ -218,7 +219,7 @@ fn also_published(keys: &Value) -> Result<Vec<String>> {
     Ok(paths.unwrap_or_default())
 }
 
-/// Tells the owner what the site leaves out, and where a commit would differ from it.
+/// Renews the owner's index, and tells them what the site leaves out, and where a commit would differ from it.
 fn report(
     publication: &Publication,
     outline: &Outline<'_>,
@@ -227,10 +228,16 @@ fn report(
     withheld: &Withheld,
 ) -> Result<()> {
     let project = &publication.project;
+    let is_preview = config["preprocessor"]["notebook"][PREVIEW] == true;
+    if outline.reader.shows_solutions && (!is_preview || publication.private.is_empty()) {
+        exercise_index::renew_from(outline);
+    } else {
+        exercise_index::renew(project);
+    }
     if !outline.reader.shows_solutions {
         eprint!("{}", notice::text(project, withheld)?);
     }
-    if config["preprocessor"]["notebook"][PREVIEW] == true {
+    if is_preview {
         return Ok(());
     }
     let has_page = |page: &str| outline.pages.contains_key(page);

@@ -3,18 +3,20 @@
 
 mod cargo;
 pub mod dates;
+mod grade;
 pub mod interpreter;
 mod limits;
 mod output;
 pub mod own;
 pub mod program;
 pub mod recorded;
+mod suite;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use anyhow::{Error, Result};
+use anyhow::{Context as _, Error, Result};
 use figures::drawing::escape;
 use front::course::is_for_study;
 use front::examples;
@@ -29,7 +31,7 @@ use snippets::editable::Program;
 use snippets::passes::{Key, Passes, Test};
 
 use crate::cache::{Cache, kept};
-use crate::index::exercises::{Run, Sources, Target};
+use crate::index::exercises::{Run, Sources, Suites, Target};
 use crate::index::originals;
 use crate::index::sources::{self, derive};
 use output::OwnFolders;
@@ -100,20 +102,25 @@ pub fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
     page.directives("run").into_iter().filter_map(problem).collect()
 }
 
-/// Checks that the runs on these pages can be drawn, unless they have been drawn before.
-pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
+/// Checks that the runs on these pages can be drawn and that their `suites` pass, unless they have done so before.
+pub fn check(project: &Project, pages: &[Page], suites: &Suites, passes: &Passes) -> Outcome {
     let cache = Cache::none(project);
     let runs = Runs::new(&cache);
     let mut outcome = Outcome::default();
     for page in pages {
-        let Some(key) = key(project, page, passes) else { continue };
+        let Some(key) = key(project, page, suites, passes) else { continue };
         if let Some(count) = key.remembered() {
             outcome.remembered += count;
             continue;
         }
+        let suites = suites.on(page.below_src());
         let page = super::with_seed(&page.shown(project), 1);
-        let problems = runs.edits(&page).problems(&page);
-        let passed = page.directives("run").len().saturating_sub(problems.len());
+        let mut problems = runs.edits(&page).problems(&page);
+        for run in suites {
+            let failure = own_html(&cache, page.name(), run).err();
+            problems.extend(failure.map(|error| page.problem(0, &public(project, &error))));
+        }
+        let passed = (page.directives("run").len() + suites.len()).saturating_sub(problems.len());
         passes.note(problems.is_empty().then_some((key, passed)));
         outcome.passed += passed;
         outcome.problems.extend(problems);
@@ -121,18 +128,21 @@ pub fn check(project: &Project, pages: &[Page], passes: &Passes) -> Outcome {
     outcome
 }
 
-/// Returns the key under which a pass of all runs on a page is remembered, if the page has any.
-pub(crate) fn key(project: &Project, page: &Page, passes: &Passes) -> Option<Key> {
+/// Returns the key under which a pass of all runs and suites of a page is remembered, if the page has any.
+pub(crate) fn key(project: &Project, page: &Page, suites: &Suites, passes: &Passes) -> Option<Key> {
     let (shown, cache) = (page.shown(project), Cache::none(project));
     let (mut text, mut examples) = (String::new(), Vec::new());
+    let mut runs = suites.on(page.below_src()).to_vec();
     for directive in shown.directives("run") {
         text += &format!("{:?}\n", directive.words);
         let Ok(run) = Run::of(project, &shown, &directive) else { return Some(Key::default()) };
+        runs.push(run);
+    }
+    for run in &runs {
         let input = run.input.as_deref();
         let identity = match &run.target {
-            Target::Program(program, arguments) => {
-                let own = OwnRun { page: &page.name, program, arguments, input };
-                own.identity(project, &Sources::new(&cache).of_run(&run))
+            Target::Program(..) => {
+                OwnRun::of(&page.name, run)?.identity(project, &Sources::new(&cache).of_run(run))
             }
             Target::Named(words) => {
                 examples.extend(
@@ -173,11 +183,8 @@ fn replaced(
         let run = Run::of(cache.project(), page, &directive);
         let Directive { bytes, words } = directive;
         let html = match &run {
-            Ok(run @ Run { target: Target::Program(program, arguments), input }) => {
-                let own = OwnRun { page: page.name(), program, arguments, input: input.as_deref() };
-                own.html(cache, &Sources::new(cache).of_run(run))
-            }
-            Ok(Run { target: Target::Named(named), input }) => {
+            Ok(run @ Run { target: Target::Program(..), .. }) => own_html(cache, page.name(), run),
+            Ok(Run { target: Target::Named(named), input, .. }) => {
                 let id = id_of(page.below_src(), &words.unwrap_or_default(), &mut ids);
                 draw(&id, named, input.as_deref()).map(|drawn| picture(&id, named, &drawn))
             }
@@ -188,8 +195,7 @@ fn replaced(
             }
         };
         let html = html.unwrap_or_else(|error| {
-            let project = cache.project();
-            let what = OwnFolders::of(project, project.root()).removed_from(&format!("{error:#}"));
+            let what = public(cache.project(), &error);
             edits.warn(bytes.start, &what);
             complaint(&page.problem(bytes.start, &what))
         });
@@ -199,6 +205,17 @@ fn replaced(
         edits.append(&format!("\n\n<script>\n{LOADER}</script>\n"));
     }
     edits
+}
+
+/// Returns the HTML of a run that names its program by a path, on the page with this name.
+fn own_html(cache: &Cache<'_>, page: &str, run: &Run) -> Result<String> {
+    let own = OwnRun::of(page, run).context("name a program by its path")?;
+    own.html(cache, &Sources::new(cache).of_run(run))
+}
+
+/// Returns the text of an error without the folders of the owner's computer.
+fn public(project: &Project, error: &Error) -> String {
+    OwnFolders::of(project, project.root()).removed_from(&format!("{error:#}"))
 }
 
 /// Returns the end of a command that gets this file as its input.

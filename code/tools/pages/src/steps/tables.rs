@@ -10,7 +10,7 @@ use front::course::{
 use notes::document::{Document, Edits};
 
 use super::editions::{EXERCISES, NEW_EXERCISE, SECTIONS};
-use crate::index::exercises::{Exercises, OwnExercise};
+use crate::index::exercises::OwnExercise;
 use crate::index::glossary::{self, Term, Terms};
 use crate::index::outline::Outline;
 use crate::paths::{GLOSSARY, address};
@@ -25,7 +25,11 @@ pub fn of_page(outline: &Outline<'_>, page: &str) -> Tables {
     let terms = |page: &str| outline.pages.get(page).map_or_default(|it| it.terms.clone());
     let names = outline.pages.get(page).into_iter().flat_map(|it| &it.tables);
     let table = |name: &String| match &**name {
-        "exercises" => Some(exercises(&outline.course, &Exercises::of(outline).list(), &base)),
+        "exercises" => {
+            let rows =
+                outline.own_exercises().iter().flat_map(|it| it.rows(outline.cache().project()));
+            Some(exercises(&outline.course, &rows.collect::<Vec<_>>(), &base))
+        }
         _ => table(name, &outline.course, &terms, &base),
     };
     names.filter_map(|name| Some((name.clone(), table(name)?))).collect()
@@ -151,33 +155,23 @@ fn algorithms(base: &str) -> String {
 
 /// Returns the index of the exercises. Each of the `own` ones follows the course's exercise with its number.
 fn exercises(course: &Course, own: &[OwnExercise], base: &str) -> String {
-    let row = |number: Option<u32>, title: String, kind: &str, page: &str| {
-        let label = number.map_or_default(|number| number.to_string());
+    let row = |label: String, title: String, kind: &str, page: &str| {
         let section = cell(course.section_of(page).map_or("", Section::label));
-        (
-            number.unwrap_or(u32::MAX),
-            format!("| {label} | {title} | {} | {section} |\n", cell(kind)),
-        )
+        format!("| {label} | {title} | {} | {section} |\n", cell(kind))
     };
     let mut rows = Vec::new();
-    for Exercise { number, title, kind, page, .. } in &course.exercises.all {
-        rows.push(row(
-            Some(*number),
-            link(title, base, page, &format!("exercise-{number}")),
-            kind,
-            page,
-        ));
+    for Exercise { number, title, kind, page, line } in &course.exercises.all {
+        if !own.iter().any(|it| it.page == *page && it.line == Some(*line)) {
+            let title = link(title, base, page, &format!("exercise-{number}"));
+            rows.push((*number, row(number.to_string(), title, kind, page)));
+        }
     }
     for exercise in own {
         let first = exercise.number.and_then(|number| course.exercises.find(number));
-        if first
-            .is_none_or(|first| first.page != exercise.page || Some(first.line) != exercise.line)
-        {
-            let mark =
-                if first.is_some_and(Exercise::is_of_the_course) { "Own answer: " } else { "" };
-            let title = format!("{mark}{}", link_to(exercise, base));
-            rows.push(row(exercise.number, title, &exercise.kind, &exercise.page));
-        }
+        let mark = if first.is_some_and(Exercise::is_of_the_course) { "Own answer: " } else { "" };
+        let title = format!("{mark}{}", link_to(exercise, base));
+        let text = row(exercise.label(), title, &exercise.kind, &exercise.page);
+        rows.push((exercise.number.unwrap_or(u32::MAX), text));
     }
     rows.sort_by_key(|(number, _)| *number);
     let rows: String = rows.into_iter().map(|(_, row)| row).collect();

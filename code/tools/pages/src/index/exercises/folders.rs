@@ -13,8 +13,8 @@ use front::course::is_of_the_course;
 use front::project::is_folder_of_a_tool;
 use walkdir::{DirEntry, WalkDir};
 
-use super::folder_of;
 use super::program::{Program, is_source};
+use super::{folder_of, graded};
 use crate::index::outline::Outline;
 use crate::paths::with_slashes;
 
@@ -48,7 +48,7 @@ impl Folders {
         for file in walk(&src, &|_| true) {
             let path = with_slashes(file.strip_prefix(&src).unwrap_or(&file));
             if is_source(&file) {
-                sources.push(file);
+                sources.extend((!is_of_a_grader(&file)).then_some(file));
             } else if path.ends_with(".md") && path != "SUMMARY.md" {
                 let is_public =
                     outline.pages.contains_key(&path) || is_of_the_course(&format!("src/{path}"));
@@ -110,6 +110,12 @@ impl Folders {
     pub(super) fn is_among_private_pages(&self, file: &Path) -> bool {
         self.nearest(file).is_some_and(|(_, pages)| pages.iter().all(|page| !page.is_public))
     }
+}
+
+/// Returns whether a file is in a Python project's copy of the grader, which is not the owner's code.
+fn is_of_a_grader(file: &Path) -> bool {
+    let folder = folder_of(file);
+    graded::copied_grader(folder_of(folder)).is_some_and(|grader| grader == folder)
 }
 
 /// Chooses among the pages of a folder: the one that has the file's name, or else the README, or else a private one.

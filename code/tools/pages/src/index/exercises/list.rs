@@ -1,18 +1,20 @@
 //! The list of an owner's exercises, for the site, for GitHub and for `cargo book exercise`.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use front::course::{EXERCISES_OF_THE_COURSE, is_of_the_course};
 use front::examples;
+use front::project::Project;
 
-use super::{Exercises, Program, Run, Target, folder_of};
+use super::{Exercises, Program, Run, Target, Task, folder_of, numbers};
 
 /// An exercise of the owner, or their answer to one of the course's.
 #[derive(Clone, Debug, Default)]
 pub struct OwnExercise {
     /// The number in its heading, or else in the name of its folder.
     pub number: Option<u32>,
+    /// The further numbers in a title such as "Exercises 10 and 12".
+    further: Vec<u32>,
     /// Plain text.
     pub title: String,
     /// The first class of its heading; or empty.
@@ -21,9 +23,9 @@ pub struct OwnExercise {
     pub page: String,
     /// The line of its heading, if it has one with its number.
     pub line: Option<usize>,
-    /// The runs on its page, or else its programs.
+    /// The runs on its page, and then its other programs.
     pub runs: Vec<Run>,
-    /// Whether its page has these runs.
+    /// Whether its page has the first of these runs.
     pub is_run: bool,
     /// The word by which `cargo book exercise` finds it.
     pub name: String,
@@ -32,6 +34,38 @@ pub struct OwnExercise {
 }
 
 impl OwnExercise {
+    /// Returns all its numbers.
+    pub fn numbers(&self) -> impl Iterator<Item = u32> {
+        self.number.iter().chain(&self.further).copied()
+    }
+
+    /// Returns its numbers as a table shows them.
+    pub(crate) fn label(&self) -> String {
+        self.numbers().map(|number| number.to_string()).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns its rows in an index: itself, or one for each of several programs, named by that program's path.
+    pub fn rows(&self, project: &Project) -> Vec<Self> {
+        let has_program = self.runs.iter().any(|run| run.task != Task::Test);
+        let mut rows: Vec<Self> = Vec::new();
+        for run in self.runs.iter().filter(|run| run.task != Task::Test || !has_program) {
+            let name = match &run.target {
+                Target::Program(program, _) => {
+                    let name = project.name_of(program.path());
+                    name.strip_prefix("src/").unwrap_or(&name).to_owned()
+                }
+                Target::Named(words) => words.split_whitespace().next().unwrap_or_default().into(),
+            };
+            if rows.iter().all(|row| row.name != name) {
+                let folder = self.page.rsplit_once('/').map_or_default(|(it, _)| format!("{it}/"));
+                let title =
+                    format!("{}: {}", self.title, name.strip_prefix(&folder).unwrap_or(&name));
+                rows.push(Self { title, name, runs: vec![run.clone()], ..self.clone() });
+            }
+        }
+        if rows.len() > 1 { rows } else { vec![self.clone()] }
+    }
+
     /// Returns the words that may name it, from the shortest. The numbers up to 22 name the course's exercises.
     pub fn names(&self) -> Vec<String> {
         let number = self.number.filter(|number| !(1..=EXERCISES_OF_THE_COURSE).contains(number));
@@ -49,6 +83,7 @@ impl Exercises<'_> {
     /// Returns the exercises on the public pages that are not the course's, by their numbers. Those without one come last.
     pub fn list(&self) -> Vec<OwnExercise> {
         let mut list = self.with_headings();
+        list.extend(self.with_numbers_in_titles());
         for placed in &self.runs {
             let is_own_code = match &placed.run.target {
                 Target::Program(..) => true,
@@ -69,9 +104,7 @@ impl Exercises<'_> {
         for (program, page) in self.programs() {
             if self.runs.iter().all(|placed| placed.run.program() != Some(&program)) {
                 let at = self.place_for(&mut list, page, Some(&program));
-                if !list[at].is_run {
-                    list[at].runs.push(program.into());
-                }
+                list[at].runs.push(program.into());
             }
         }
         self.add_examples(&mut list);
@@ -96,6 +129,21 @@ impl Exercises<'_> {
         own.collect()
     }
 
+    /// Returns the pages whose titles mention exercises, and that have no heading such as "Exercise 7".
+    fn with_numbers_in_titles(&self) -> impl Iterator<Item = OwnExercise> {
+        self.outline.course.pages.iter().filter_map(|page| {
+            let facts = self.outline.pages.get(page).filter(|it| it.stated.exercises.is_empty())?;
+            let (number, further) = facts.mentions.numbers.split_first()?;
+            Some(OwnExercise {
+                number: Some(*number),
+                further: further.to_vec(),
+                title: self.outline.course.title_of(page).unwrap_or(page).into(),
+                page: page.clone(),
+                ..OwnExercise::default()
+            })
+        })
+    }
+
     /// Returns the place in the list of the exercise to which a program of this page belongs, and adds one if need be.
     fn place_for(
         &self,
@@ -109,7 +157,7 @@ impl Exercises<'_> {
         let mut below_page = around.take_while(|folder| {
             *folder != folder_of(&file) && folder.starts_with(folder_of(&file))
         });
-        let numbered = below_page.find_map(|folder| Some((number_in(folder)?, folder)));
+        let numbered = below_page.find_map(|folder| Some((numbers::in_name(folder)?, folder)));
         let on_page =
             || list.iter().enumerate().filter(|(_, own)| own.page == page && own.folder.is_none());
         let known = match numbered {
@@ -126,8 +174,8 @@ impl Exercises<'_> {
                 new.title = folder.file_name().unwrap_or_default().to_string_lossy().into();
                 new.folder = Some(super::relative(&src, folder));
             } else {
-                new.number =
-                    number_in(&file.with_extension("")).or_else(|| number_in(folder_of(&file)));
+                new.number = numbers::in_name(&file.with_extension(""))
+                    .or_else(|| numbers::in_name(folder_of(&file)));
                 new.title = self.outline.course.title_of(page).unwrap_or(page).into();
             }
             list.push(new);
@@ -144,7 +192,11 @@ impl Exercises<'_> {
                 examples::exercise_of(name) == own.number && !examples::is_of_the_course(name)
             });
             let runs: Vec<_> = names
-                .map(|name| Run { target: Target::Named(name.clone()), input: None })
+                .map(|name| Run {
+                    target: Target::Named(name.clone()),
+                    input: None,
+                    task: Task::Run,
+                })
                 .collect();
             let is_among_them = |run: &Run| match &run.target {
                 Target::Named(words) => examples::named_in(self.project(), words)
@@ -170,11 +222,4 @@ fn give_names(list: &mut [OwnExercise]) {
         let unique = names.iter().find(|name| counts[*name] == 1);
         own.name = unique.or(names.last()).cloned().unwrap_or_default();
     }
-}
-
-/// Returns 24 for a folder called `ex24`, `ex24_clocks` or `Exercise 24`.
-fn number_in(folder: &Path) -> Option<u32> {
-    let name = folder.file_name()?.to_str()?.to_lowercase();
-    let rest = name.strip_prefix("exercise").or(name.strip_prefix("ex"))?;
-    rest.split([' ', '-', '_']).find(|part| !part.is_empty())?.parse().ok()
 }

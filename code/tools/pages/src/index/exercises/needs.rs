@@ -9,7 +9,7 @@ use front::project::Project;
 use super::folders::{files_below, is_own_file};
 use super::program::{MANIFEST, Program, is_python, is_rust, is_source};
 use super::python::Import;
-use super::{Run, Target, folder_of, joined, package, python};
+use super::{Run, Target, Task, folder_of, graded, joined, package, python};
 use crate::cache::Cache;
 
 /// The greatest length of a string that is taken for a path.
@@ -69,7 +69,9 @@ impl<'a> Sources<'a> {
 
     pub(crate) fn of_run(&self, run: &Run) -> Needs {
         let needs = match &run.target {
-            Target::Program(program, arguments) => self.with_arguments(program, arguments),
+            Target::Program(program, arguments) => {
+                self.with_arguments(program, arguments, run.task)
+            }
             Target::Named(_) => Needs::default(),
         };
         Needs { input: run.input.iter().cloned().collect(), ..needs }
@@ -84,7 +86,7 @@ impl<'a> Sources<'a> {
     }
 
     pub(super) fn of_program(&self, program: &Program) -> Needs {
-        self.with_arguments(program, &[])
+        self.with_arguments(program, &[], Task::Run)
     }
 
     /// Returns a source file with all that it needs by itself.
@@ -114,7 +116,14 @@ impl<'a> Sources<'a> {
             let is_for_packaging =
                 ["__init__.py", "setup.py"].iter().any(|name| file.ends_with(name));
             let is_main = Program::at(file).is_some_and(|program| program.stands_for_folder());
-            is_main || (source.has_guard || source.acts && !is_imported) && !is_for_packaging
+            // Tests run with their page anyway.
+            let is_suite = python::is_named_as_tests(file) && source.is_suite(file, is_imported);
+            let is_script = source.has_guard || source.acts && !is_imported;
+            is_main || is_script && !is_for_packaging && !is_suite
+        } else if let Some(program) = Program::at(file).filter(|it| graded::is_in_rust(it.folder()))
+        {
+            // A graded project is one program, although its grader and its viewer have a `main` too.
+            is_rust(file) && program.stands_for_folder()
         } else {
             is_rust(file)
                 && !file.ends_with("build.rs")
@@ -123,11 +132,14 @@ impl<'a> Sources<'a> {
         Program::at(file).filter(|_| is_program)
     }
 
-    fn with_arguments(&self, program: &Program, arguments: &[String]) -> Needs {
+    fn with_arguments(&self, program: &Program, arguments: &[String], task: Task) -> Needs {
         let mut search = Search::new(self, program.folder());
         search.add_code([program.file().to_owned()]);
         if let Program::Cargo { package, main } = program {
             search.add_code([package.join(MANIFEST)]);
+            if task != Task::Run {
+                search.add_code(package::tested_code(package));
+            }
             // Only Cargo knows which of these it chooses.
             if main.ends_with(MANIFEST) {
                 search.add_code(
@@ -139,7 +151,7 @@ impl<'a> Sources<'a> {
     }
 
     /// Reads a file of Python. The result is kept, because the index of the exercises asks for it after every save.
-    fn python(&self, file: &Path) -> python::Source {
+    pub(super) fn python(&self, file: &Path) -> python::Source {
         let name = self.project().name_of(file);
         let read = || {
             self.0.depend_on(&[&name]);
@@ -155,10 +167,12 @@ impl<'a> Sources<'a> {
 
 impl<'a> Search<'a> {
     fn new(sources: &'a Sources<'a>, folder: &'a Path) -> Self {
+        // The files in a folder `tests` import the code above it.
+        let above = folder.parent().filter(|_| folder.ends_with("tests"));
         Self {
             sources,
             folder,
-            path: vec![folder.into()],
+            path: [folder].into_iter().chain(above).map(Path::to_owned).collect(),
             due: Vec::new(),
             needs: Needs::default(),
         }
@@ -177,8 +191,15 @@ impl<'a> Search<'a> {
             let value = argument.split_once('=').map_or(&**argument, |(_, value)| value);
             self.follow_string(self.folder, value);
         }
+        // A project's grader is large, and names none of the owner's files, so it is not read.
+        let grader = graded::copied_grader(self.folder);
+        self.needs.data.extend(grader.iter().flat_map(|folder| files_below(folder)));
+        let library = graded::is_in_rust(self.folder).then(|| self.sources.project().code());
+        let unread = grader.or(library).filter(|unread| !self.folder.starts_with(unread));
         while let Some(file) = self.due.pop() {
-            if is_python(&file) {
+            if unread.as_ref().is_some_and(|folder| file.starts_with(folder)) {
+                self.needs.code.remove(&file);
+            } else if is_python(&file) {
                 self.read_python(&file, arguments);
             } else if is_rust(&file) {
                 self.read_rust(&file);
@@ -206,6 +227,9 @@ impl<'a> Search<'a> {
             .data
             .extend(Some(file.with_file_name("requirements.txt")).filter(|list| list.is_file()));
         self.follow_imports(file, &source);
+        if python::is_named_as_tests(file) {
+            self.add_code(Some(file.with_file_name("conftest.py")).filter(|it| it.is_file()));
+        }
         if source.imports_by_name {
             for name in
                 source.strings.iter().flatten().chain(arguments).filter(|name| is_dotted(name))

@@ -24,6 +24,7 @@ pub(super) struct Source {
     pub(super) has_main: bool,
     pub(super) reads_input: bool,
     pub(super) catches_panics: bool,
+    has_tests: bool,
 }
 
 impl Source {
@@ -34,6 +35,9 @@ impl Source {
             let before = |by: usize| at.checked_sub(by).map_or("", |at| tokens[at].text);
             source.has_main |= token.is("main") && before(1) == "fn";
             source.reads_input |= token.is("stdin") && before(1) != ".";
+            // As in `#[test]` and `#[tokio::test]`.
+            source.has_tests |= token.is("test") && (before(1) == "[" && before(2) == "#")
+                || token.is("]") && before(1) == "test" && before(2).ends_with(':');
             source.catches_panics |= token.is("catch_unwind");
             source.modules.extend((token.is(";") && before(2) == "mod").then(|| before(1).into()));
             let Some(string) = token.text.split('"').nth(1).filter(|_| token.kind == Kind::Literal)
@@ -81,6 +85,31 @@ pub(super) fn shared_code(manifest: &Path) -> Vec<PathBuf> {
     files
 }
 
+/// Returns the files of Rust that `cargo test` compiles in a package.
+pub(super) fn tested_code(package: &Path) -> Vec<PathBuf> {
+    let all = ["src", "tests"].iter().flat_map(|folder| files_below(&package.join(folder)));
+    all.filter(|file| is_rust(file)).collect()
+}
+
+/// Returns whether a package has a `#[test]`, or a file in its folder `tests` that should have one.
+pub(super) fn has_tests(package: &Path) -> bool {
+    // A test that the manifest declares may have a harness of its own.
+    let has_usual_harness = !read_manifest(&package.join(MANIFEST)).contains_key("test");
+    tested_code(package).iter().any(|file| {
+        has_usual_harness && folder_of(file) == package.join("tests")
+            || shell::read_text(file).is_ok_and(|text| Source::of(&text).has_tests)
+    })
+}
+
+/// Returns whether a package has a library and no program.
+pub(super) fn is_library(package: &Path) -> bool {
+    let has = |path: &str| package.join(path).exists();
+    has("src/lib.rs")
+        && !has("src/main.rs")
+        && !has("src/bin")
+        && !read_manifest(&package.join(MANIFEST)).contains_key("bin")
+}
+
 /// Returns the files beside a manifest that a build uses if they exist.
 pub(super) fn optional_files(manifest: &Path) -> impl Iterator<Item = PathBuf> {
     let files = BESIDE_MANIFEST.iter().map(|name| manifest.with_file_name(name));
@@ -106,7 +135,7 @@ fn paths_in(value: &Value) -> Vec<&str> {
 }
 
 /// A manifest that is missing or broken counts as empty. Cargo reports it when the program is run.
-fn read_manifest(file: &Path) -> Table {
+pub(super) fn read_manifest(file: &Path) -> Table {
     shell::read_text(file).ok().and_then(|text| text.parse().ok()).unwrap_or_default()
 }
 

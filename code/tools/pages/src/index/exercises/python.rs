@@ -30,6 +30,8 @@ pub(super) struct Source {
     /// Whether it has an `if __name__ == "__main__"`.
     pub(super) has_guard: bool,
     pub(super) reads_input: bool,
+    /// Whether the name of one of its functions or methods begins with `test`.
+    defines_tests: bool,
 }
 
 /// An import of one module.
@@ -51,7 +53,8 @@ kept!(Source {
     imports_by_name,
     acts,
     has_guard,
-    reads_input
+    reads_input,
+    defines_tests
 });
 kept!(Import { level, name, is_indented });
 
@@ -71,12 +74,32 @@ impl Source {
             source.has_guard |= has(&[Token::Word("__name__")]) && has(&[Token::Text("__main__")]);
             source.reads_input |= has_in_sys("stdin") || calls_input(tokens);
             source.acts |= !statement.is_indented && !only_defines(tokens);
+            source.defines_tests |= tokens.windows(2).any(
+                |pair| matches!(pair, [Token::Word("def"), Token::Word(name)] if name.starts_with("test")),
+            );
             source.imports.extend(imports);
             let strings: Vec<_> = tokens.iter().filter_map(text_of).map(str::to_owned).collect();
             source.strings.extend((!strings.is_empty()).then_some(strings));
         }
         source
     }
+
+    /// Returns whether it is a file of tests, given its path. A script or an imported helper may also have such a name.
+    pub(super) fn is_suite(&self, file: &Path, is_imported: bool) -> bool {
+        let is_framework =
+            |import: &Import| matches!(import.name.split('.').next(), Some("unittest" | "pytest"));
+        let has_framework = self.imports.iter().any(is_framework);
+        if self.defines_tests {
+            return has_framework && !file.ends_with("conftest.py") || is_named_as_tests(file);
+        }
+        is_named_as_tests(file) && !is_imported && (has_framework || !self.acts)
+    }
+}
+
+/// Returns whether a file has a name such as `test_clock.py`, `clock_test.py` or `tests.py`.
+pub(super) fn is_named_as_tests(file: &Path) -> bool {
+    let stem = file.file_stem().unwrap_or_default().to_string_lossy();
+    stem.starts_with("test_") || stem.ends_with("_test") || ["test", "tests"].contains(&&*stem)
 }
 
 fn text_of<'a>(token: &Token<'a>) -> Option<&'a str> {

@@ -6,11 +6,13 @@ use front::project::Project;
 use front::{examples, names};
 use notes::document::{Directive, Document};
 
-use super::program::{Program, is_python, is_source};
-use super::{folder_of, joined};
+use super::program::{MANIFEST, Program, is_python, is_source};
+use super::{folder_of, joined, package, python};
 
 /// The word before the file that a program reads as its input.
 const INPUT: &str = "<";
+/// The word before a path that asks for its tests.
+const TESTS: &str = "--tests ";
 /// The other words with which a shell redirects or joins commands.
 const OF_A_SHELL: [&str; 7] = ["<<", "<<<", ">", ">>", "|", "&&", "2>&1"];
 
@@ -21,6 +23,45 @@ pub struct Run {
     pub target: Target,
     /// The whole path of the file that the program gets as its standard input.
     pub input: Option<PathBuf>,
+    /// What is done with the program.
+    pub task: Task,
+}
+
+/// The purpose of a [`Run`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Task {
+    /// The program runs, and the page shows its output.
+    Run,
+    /// The tests of its package or of its file run.
+    Test,
+    /// It is a project of `cargo book new`, and is graded.
+    Grade,
+}
+
+impl Task {
+    /// Returns the task that a program's path alone asks for. Starting a library or a mere list of tests would do nothing.
+    fn of(program: &Program) -> Self {
+        let has_only_tests = match program {
+            Program::Python(file) => {
+                python::is_named_as_tests(file)
+                    && shell::read_text(file).is_ok_and(|text| {
+                        let source = python::Source::of(&text);
+                        source.is_suite(file, false) && !source.has_guard
+                    })
+            }
+            Program::Cargo { package, main } => {
+                (main.ends_with(MANIFEST) || main.ends_with("src/lib.rs"))
+                    && package::is_library(package)
+            }
+        };
+        if program.is_graded() {
+            Self::Grade
+        } else if has_only_tests {
+            Self::Test
+        } else {
+            Self::Run
+        }
+    }
 }
 
 /// The program of a [`Run`].
@@ -46,6 +87,12 @@ impl Run {
     pub(crate) fn read(project: &Project, file: &str, words: &str) -> Result<Self, String> {
         let page = project.root().join(file);
         let folder = folder_of(&page);
+        if let Some(path) = words.strip_prefix(TESTS) {
+            let path = path.trim().trim_matches(['"', '\'']);
+            let program = program(project, folder, &format!("./{path}"))?;
+            let program = program.ok_or("name a package or a file of Python")?;
+            return Ok(if program.is_graded() { program.into() } else { Self::of_tests(program) });
+        }
         let (words, input) = without_input(words);
         let input = input.map(|path| joined(folder, &path));
         if let Some(missing) = input.as_ref().filter(|file| !file.is_file()) {
@@ -58,7 +105,23 @@ impl Run {
             Some(program) => Target::Program(program, arguments_in(arguments)?),
             None => Target::Named(words.into()),
         };
-        Ok(Self { target, input })
+        Ok(match target {
+            Target::Program(program, arguments) if arguments.is_empty() && input.is_none() => {
+                program.into()
+            }
+            target => Self { target, input, task: Task::Run },
+        })
+    }
+
+    /// Returns the run of the tests in a file of Python, or in the whole package of a program.
+    pub(super) fn of_tests(program: Program) -> Self {
+        let program = match &program {
+            Program::Cargo { package, .. } => {
+                Program::at(&package.join(MANIFEST)).unwrap_or(program)
+            }
+            Program::Python(_) => program,
+        };
+        Self { target: Target::Program(program, Vec::new()), input: None, task: Task::Test }
     }
 
     /// Returns the program, if it is named by its path.
@@ -72,7 +135,10 @@ impl Run {
 
 impl From<Program> for Run {
     fn from(program: Program) -> Self {
-        Self { target: Target::Program(program, Vec::new()), input: None }
+        match Task::of(&program) {
+            Task::Test => Self::of_tests(program),
+            task => Self { target: Target::Program(program, Vec::new()), input: None, task },
+        }
     }
 }
 

@@ -302,3 +302,63 @@ fn each_suggested_line_runs_the_folder_that_it_names() {
         assert!(read("echo").program().is_some(), "only a scenario's name comes before a folder");
     });
 }
+
+#[test]
+fn a_graded_project_is_one_program_and_its_grader_is_no_test() {
+    let manifest =
+        "[dependencies]\ndistsys.path = '/home/ann/code'\ngrader.path = '../../code/grader'";
+    let files = [
+        ("code/grader/Cargo.toml", ""),
+        ("src/a/README.md", ""),
+        ("src/a/Cargo.toml", manifest),
+        ("src/a/src/main.rs", "fn main() { stdin() }"),
+        ("src/a/src/live.rs", "fn main() {}"),
+        ("src/a/tests/grade.rs", "fn main() {}"),
+        ("src/b/README.md", ""),
+        ("src/b/main.py", "import distsys"),
+        ("src/b/distsys/__init__.py", "input()"),
+        ("src/b/distsys/worker.py", "main()"),
+        ("src/b/distsys/grader.wasm.gz", ""),
+    ];
+    asked(&files, |project, exercises| {
+        let lines: Vec<_> = exercises.unrun().into_iter().map(|unrun| unrun.line).collect();
+        assert_eq!(lines, ["{{#run .}}", "{{#run main.py}}"]);
+        for page in ["src/a/README.md", "src/b/README.md"] {
+            let run = Run::read(project, page, ".").unwrap();
+            assert_eq!(run.task, Task::Grade);
+            assert!(exercises.needs(&run).files().all(|file| file.starts_with(project.src())));
+        }
+        assert!(exercises.unportable()[0].1.contains("`cargo book grade src/a`"));
+        assert_eq!(Suites::of(project).unwrap().programs().count(), 0);
+    });
+}
+
+#[test]
+fn a_build_renews_the_index_which_has_a_row_for_each_public_program() {
+    use crate::output::exercise_index::{FILE, renew};
+
+    let fixture = Fixture::new(&[
+        (
+            "src/w/README.md",
+            "# Exercises 10 and 12\n\n{{#run a.py}}\n\n{{#run a.py 2}}\n\n{{#run test_a.py}}",
+        ),
+        ("src/w/a.py", "print()"),
+        ("src/w/b.py", "print()"),
+        ("src/w/test_a.py", "def test_a(): pass"),
+        ("src/secret/README.md", PRIVATE),
+        ("src/secret/main.py", "print()"),
+    ]);
+    let rows = || -> Vec<String> {
+        renew(fixture.project());
+        let text = shell::read_text(fixture.project().root().join(FILE)).unwrap();
+        text.lines().filter(|line| line.contains("../src/")).map(Into::into).collect()
+    };
+    let row = |file: &str| {
+        format!(
+            "| 10, 12 | [w/README.md: {file}](../src/w/README.md) | [{file}](../src/w/{file}) | cargo book exercise w/{file} |"
+        )
+    };
+    assert_eq!(rows(), [row("a.py"), row("b.py")]);
+    std::fs::write(fixture.project().src().join("w/c.py"), "print()").unwrap();
+    assert_eq!(rows(), [row("a.py"), row("b.py"), row("c.py")]);
+}

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::thread;
 
-use anyhow::{Context as _, Error, Result, anyhow, bail, ensure};
+use anyhow::{Context as _, Error, Result, bail, ensure};
 use front::project::Project;
 use serde_json::Value;
 use snippets::externs::artifacts;
@@ -19,34 +19,66 @@ const FOLDER: &str = "packages";
 
 /// Compiles the program of an owner's package that begins at `main`. If that is the manifest, it is the one of `cargo run`.
 pub(super) fn in_package(project: &Project, package: &Path, main: &Path) -> Result<PathBuf> {
-    let manifest = package.join("Cargo.toml");
-    let cargo = |subcommand: &str| {
-        let mut cargo = shell::cargo();
-        // The configuration in the package's own folder would not reach a clone, because it is a dot-file.
-        cargo.arg(subcommand).arg("--manifest-path").arg(&manifest).current_dir(project.root());
-        cargo
-    };
-    let described =
-        cargo("metadata").args(["--no-deps", "--format-version=1", "--color=never"]).output();
-    let described = described.context("cannot start cargo")?;
-    let complaint = String::from_utf8_lossy(&described.stderr);
-    ensure!(
-        described.status.success(),
-        "Cargo cannot read the package:\n{}",
-        beginning(complaint.lines())
-    );
-    let workspace: Value = serde_json::from_slice(&described.stdout)?;
-    let (option, name) = target_of(&workspace, &manifest, main)?;
-    // Cargo would mix up two packages of one name in one folder.
-    let own_folder = cache::hash(&[workspace["workspace_root"].as_str().unwrap_or_default()]);
-    let target = project.target().join(FOLDER).join(own_folder);
-    let mut build = cargo("build");
-    build
-        .args([option, name])
-        .arg("--target-dir")
-        .arg(&target)
-        .env("CARGO_BUILD_BUILD_DIR", &target);
+    let package = Package::read(project, package)?;
+    let (option, name) = target_of(&package.workspace, &package.manifest, main)?;
+    let mut build = package.cargo("build");
+    build.args([option, name]);
     compile(build, name)
+}
+
+/// Compiles the tests of an owner's package, and returns the command that runs them all.
+pub(super) fn tests_of(project: &Project, package: &Path) -> Result<Command> {
+    let package = Package::read(project, package)?;
+    let mut build = package.cargo("test");
+    build.arg("--no-run");
+    artifacts_of(build, "cargo test")?;
+    let mut test = package.cargo("test");
+    // Cargo's lines say which file's tests follow, so no setting may silence them.
+    test.args(["--no-fail-fast", "--color=never"]).env("CARGO_TERM_QUIET", "false");
+    Ok(test)
+}
+
+/// An owner's package.
+struct Package<'a> {
+    project: &'a Project,
+    manifest: PathBuf,
+    /// The answer of `cargo metadata`.
+    workspace: Value,
+}
+
+impl<'a> Package<'a> {
+    fn read(project: &'a Project, folder: &Path) -> Result<Self> {
+        let manifest = folder.join("Cargo.toml");
+        let mut metadata = cargo_for(project, &manifest, "metadata");
+        let described =
+            metadata.args(["--no-deps", "--format-version=1", "--color=never"]).output();
+        let described = described.context("cannot start cargo")?;
+        let complaint = String::from_utf8_lossy(&described.stderr);
+        ensure!(
+            described.status.success(),
+            "Cargo cannot read the package:\n{}",
+            beginning(complaint.lines())
+        );
+        Ok(Self { project, manifest, workspace: serde_json::from_slice(&described.stdout)? })
+    }
+
+    /// Returns a command that builds outside the pages.
+    fn cargo(&self, subcommand: &str) -> Command {
+        // Cargo would mix up two packages of one name in one folder.
+        let own_folder =
+            cache::hash(&[self.workspace["workspace_root"].as_str().unwrap_or_default()]);
+        let target = self.project.target().join(FOLDER).join(own_folder);
+        let mut cargo = cargo_for(self.project, &self.manifest, subcommand);
+        cargo.arg("--target-dir").arg(&target).env("CARGO_BUILD_BUILD_DIR", &target);
+        cargo
+    }
+}
+
+fn cargo_for(project: &Project, manifest: &Path, subcommand: &str) -> Command {
+    let mut cargo = shell::cargo();
+    // The configuration in the package's own folder would not reach a clone, because it is a dot-file.
+    cargo.arg(subcommand).arg("--manifest-path").arg(manifest).current_dir(project.root());
+    cargo
 }
 
 /// Returns the option and the name with which Cargo builds a program.
@@ -76,14 +108,22 @@ fn target_of<'a>(
             bail!("the package has several programs: name the file of one, as in src/bin/NAME.rs")
         }
         _ => bail!(
-            "no program of its package begins here: name a file with a `main`, such as src/main.rs"
+            "no program of its package begins here: name a file with a `main`, such as src/main.rs, or put `--tests` before the path"
         ),
     }
 }
 
 /// Runs a `cargo build` of one program, showing its progress, and returns a copy that later builds leave alone. The error has
 /// the compiler's messages.
-pub(super) fn compile(mut cargo: Command, name: &str) -> Result<PathBuf> {
+pub(super) fn compile(cargo: Command, name: &str) -> Result<PathBuf> {
+    let artifacts = artifacts_of(cargo, name)?;
+    let program = artifacts.iter().find_map(|artifact| artifact["executable"].as_str());
+    let program = program.with_context(|| format!("`{name}` is no program"))?;
+    shell::private(program.as_ref()).map_err(Error::msg)
+}
+
+/// Runs a build, showing its progress, and returns Cargo's descriptions of the results.
+fn artifacts_of(mut cargo: Command, name: &str) -> Result<Vec<Value>> {
     cargo.args(["--message-format=json-render-diagnostics", "--color=never"]);
     let cargo = cargo.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let mut cargo = cargo.context("cannot start cargo")?;
@@ -95,16 +135,13 @@ pub(super) fn compile(mut cargo: Command, name: &str) -> Result<PathBuf> {
     });
     let output = cargo.wait_with_output().context("lost cargo")?;
     let messages = messages.join().unwrap_or_default();
-    let artifacts = artifacts(&String::from_utf8_lossy(&output.stdout));
-    match artifacts.iter().find_map(|artifact| artifact["executable"].as_str()) {
-        Some(program) if output.status.success() => {
-            shell::private(program.as_ref()).map_err(Error::msg)
-        }
-        _ => {
-            let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
-            Err(anyhow!("`{name}` does not compile:\n{}", beginning(errors.map(String::as_str))))
-        }
-    }
+    let errors = messages.iter().skip_while(|line| !line.starts_with("error"));
+    ensure!(
+        output.status.success(),
+        "`{name}` does not compile:\n{}",
+        beginning(errors.map(String::as_str))
+    );
+    Ok(artifacts(&String::from_utf8_lossy(&output.stdout)))
 }
 
 fn beginning<'a>(mut lines: impl Iterator<Item = &'a str>) -> String {

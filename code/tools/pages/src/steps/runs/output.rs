@@ -60,11 +60,16 @@ impl Output {
                 "<p class=\"quiet-note\">{command} succeeds, and prints nothing.</p>"
             ));
         }
+        Ok(self.below(&format!("{command} prints:")))
+    }
+
+    /// Returns the HTML in one line, below a sentence of HTML.
+    pub(super) fn below(&self, sentence: &str) -> String {
         let lines: Vec<_> = self.text.lines().map(escape).collect();
-        Ok(format!(
-            "<p class=\"quiet-note\">{command} prints:</p><pre><code class=\"language-text\">{}</code></pre>",
+        format!(
+            "<p class=\"quiet-note\">{sentence}</p><pre><code class=\"language-text\">{}</code></pre>",
             lines.join("&#10;")
-        ))
+        )
     }
 }
 
@@ -80,6 +85,7 @@ fn cause<'a>(lines: &[&'a str]) -> &'a str {
         }
         (Some(exception), _) if has_traceback => exception,
         (_, Some(message)) => message,
+        (Some(last), _) if last.starts_with("error: ") => last,
         _ => "its exit status is not 0",
     }
 }

@@ -1,4 +1,5 @@
 //! `{{#run main.py ARGUMENTS}}` and `{{#run PACKAGE}}`: runs an owner's program in its folder, and shows what it prints.
+//! The same goes for its tests (`suite.rs`) and its grade (`grade.rs`).
 
 mod last_run;
 #[cfg(test)]
@@ -8,16 +9,17 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Error, Result, bail, ensure};
+use figures::drawing::escape;
 use front::project::Project;
 use snippets::deadline;
 
-use super::cargo;
 use super::interpreter::Python;
 use super::limits::{self, Setting};
 use super::output::Output;
+use super::{cargo, grade, suite};
 use crate::cache::{self, Cache};
-use crate::index::exercises::{Needs, Program};
+use crate::index::exercises::{Needs, Program, Run, Target, Task};
 use crate::paths::with_slashes;
 use last_run::{Inputs, LastRun};
 
@@ -29,11 +31,20 @@ pub(super) struct OwnRun<'a> {
     pub(super) program: &'a Program,
     pub(super) arguments: &'a [String],
     pub(super) input: Option<&'a Path>,
+    task: Task,
 }
 
-/// Compiles a program if it is Rust, and returns the command that runs it in its folder.
-pub fn command(project: &Project, program: &Program) -> Result<Command> {
+/// Compiles a program if it is Rust, and returns the command that does the task in a terminal.
+pub fn command(project: &Project, program: &Program, task: Task) -> Result<Command> {
+    if task == Task::Test {
+        return suite::command(project, program);
+    }
     let mut command = match program {
+        Program::Cargo { .. } if task == Task::Grade => {
+            let mut cargo = shell::cargo();
+            cargo.arg("test");
+            cargo
+        }
         Program::Python(file) => {
             let mut python = Command::new(&Python::find().map_err(Error::msg)?.program);
             // Without `-B`, Python would write a folder `__pycache__` among the pages.
@@ -50,13 +61,33 @@ pub fn command(project: &Project, program: &Program) -> Result<Command> {
     Ok(command)
 }
 
-impl OwnRun<'_> {
+impl<'a> OwnRun<'a> {
+    /// Describes a run on a page, if it names its program by a path.
+    pub(super) fn of(page: &'a str, run: &'a Run) -> Option<Self> {
+        let Target::Program(program, arguments) = &run.target else { return None };
+        Some(Self { page, program, arguments, input: run.input.as_deref(), task: run.task })
+    }
+
     /// Returns the HTML of the output, in one line. The error has the traceback.
     pub(super) fn html(&self, cache: &Cache<'_>, needs: &Needs) -> Result<String> {
         // `LastRun` decides whether the program runs again, because only it knows which files the program writes itself.
         cache.keep_nothing();
         let name = cache.project().name_of(self.program.path());
-        self.output(cache, needs).context(name.clone())?.html(&name, &self.as_typed()?)
+        if self.task == Task::Grade
+            && let Some(advice) = self.program.absolute_path_advice(cache.project())
+        {
+            bail!(advice);
+        }
+        let output = self.output(cache, needs).context(name.clone())?;
+        match self.task {
+            Task::Run => output.html(&name, &self.as_typed()?),
+            Task::Grade => Ok(grade::html(&output)),
+            Task::Test => {
+                ensure!(output.has_passed, "{name} fails: {}", output.text);
+                let file = self.program.path().file_name().unwrap_or_default().to_string_lossy();
+                Ok(output.below(&format!("The tests of <code>{}</code> pass:", escape(&file))))
+            }
+        }
     }
 
     /// Returns all that the run depends on, for the key of a remembered pass.
@@ -110,21 +141,35 @@ impl OwnRun<'_> {
             .with_context(|| scratch.display().to_string())?;
         let record =
             scratch.join(cache::hash(&[&format!("{self:?} {limit:?}"), &self.interpreter()]));
-        let last = cache.keeps_results().then(|| LastRun::read(&record)).flatten();
+        // A grade takes long and fails no test, so builds and tests share it.
+        let is_kept = cache.keeps_results() || self.task == Task::Grade;
+        let last = is_kept.then(|| LastRun::read(&record)).flatten();
         let mut before = Inputs::read(project, self, needs);
         if let Some(output) = last.as_ref().and_then(|last| last.output_for(&before)) {
             return Ok(output);
         }
-        let mut command = command(project, self.program)?;
-        before.take_lock_files(&Inputs::read(project, self, needs));
-        let setting =
-            Setting { input: self.input, scratch: &scratch, catches_panics: needs.catches_panics };
-        let finished = limits::run(command.args(self.arguments), &setting)?;
-        let output = Output::of(&finished, project, self.program.folder());
-        if cache.keeps_results() {
-            let inputs = [before, Inputs::read(project, self, needs)];
-            LastRun::new(last.as_ref(), inputs, &output, finished.ended.was_stopped).write(&record);
+        let (output, was_stopped) = self.run(project, needs, &scratch)?;
+        if is_kept {
+            let after = Inputs::read(project, self, needs);
+            before.take_lock_files(&after);
+            LastRun::new(last.as_ref(), [before, after], &output, was_stopped).write(&record);
         }
         Ok(output)
+    }
+
+    /// Does the task, and returns its output and whether it has exceeded a limit.
+    fn run(&self, project: &Project, needs: &Needs, scratch: &Path) -> Result<(Output, bool)> {
+        if self.task == Task::Grade {
+            return Ok((grade::output(project, self.program, scratch), false));
+        }
+        let mut command = command(project, self.program, self.task)?;
+        let setting = Setting { input: self.input, scratch, catches_panics: needs.catches_panics };
+        let finished = limits::run(command.args(self.arguments), &setting)?;
+        let was_stopped = finished.ended.was_stopped;
+        let output = match self.task {
+            Task::Test => suite::output(finished, project, self.program.folder()),
+            _ => Output::of(&finished, project, self.program.folder()),
+        };
+        Ok((output, was_stopped))
     }
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use front::project::{Project, is_folder_of_a_tool};
 use serde_json::{Value, json};
@@ -13,7 +13,7 @@ use walkdir::{DirEntry, WalkDir};
 use xxhash_rust::xxh64::xxh64;
 
 use super::{Output, OwnRun};
-use crate::index::exercises::{Needs, is_source};
+use crate::index::exercises::{Needs, Task, is_source};
 
 /// The size in bytes above which a file's date stands for its content.
 const LARGEST: u64 = 4 << 20;
@@ -25,6 +25,11 @@ pub(super) struct Inputs(BTreeMap<String, String>);
 impl Inputs {
     /// Reads the program's folder, and the files elsewhere that it `needs`. An edit of the run's page does not count.
     pub(super) fn read(project: &Project, run: &OwnRun<'_>, needs: &Needs) -> Self {
+        if run.task == Task::Grade {
+            // Notes and the grader's reports do not count. The compiled grader for Python changes whenever either grader does.
+            let grader = project.code().join("python").join(starters::MODULE);
+            return Self::of(project, needs.files().cloned().chain([grader]));
+        }
         let others = [project.root().join(run.page), project.target()];
         let counts = |entry: &DirEntry| {
             let is_of_a_tool = entry.file_type().is_dir() && is_folder_of_a_tool(entry.path());
@@ -33,7 +38,10 @@ impl Inputs {
         };
         let all = WalkDir::new(run.program.folder()).min_depth(1).follow_links(true);
         let in_folder = all.into_iter().filter_entry(counts).flatten().map(DirEntry::into_path);
-        let files = in_folder.chain(needs.files().cloned());
+        Self::of(project, in_folder.chain(needs.files().cloned()))
+    }
+
+    fn of(project: &Project, files: impl Iterator<Item = PathBuf>) -> Self {
         Self(files.filter_map(|file| Some((project.name_of(&file), state_of(&file)?))).collect())
     }
 

@@ -2,7 +2,7 @@ use notes::fixture::Fixture;
 
 use super::super::output::LINES_OF_A_FAILURE;
 use super::*;
-use crate::index::exercises::{Run, Sources, Target};
+use crate::index::exercises::{Sources, Suites};
 
 const PAGE: &str = "src/ex/README.md";
 
@@ -28,9 +28,9 @@ impl Exercise {
     fn built(&self, words: &str) -> String {
         let project = self.0.project();
         let run = Run::read(project, PAGE, words).unwrap();
-        let Target::Program(program, arguments) = &run.target else { panic!("{run:?}") };
         let cache = Cache::open(project, true);
-        OwnRun { page: PAGE, program, arguments, input: run.input.as_deref() }
+        OwnRun::of(PAGE, &run)
+            .unwrap()
             .html(&cache, &Sources::new(&cache).of_run(&run))
             .unwrap_or_else(|error| format!("{error:#}"))
     }
@@ -213,4 +213,93 @@ fn a_package_is_built_outside_the_pages_and_runs_again_only_after_a_change() {
         let shown = with_main(body);
         assert!(shown.starts_with(says), "{body}: {shown}");
     }
+}
+
+impl Exercise {
+    /// Returns the problems that a test of the page finds.
+    fn tested(&self) -> Vec<String> {
+        let project = self.0.project();
+        let (suites, passes) = (Suites::of(project).unwrap(), Default::default());
+        let outcome = super::super::check(project, &self.0.pages(), &suites, &passes);
+        outcome.problems.iter().map(ToString::to_string).collect()
+    }
+}
+
+#[test]
+fn the_tests_of_a_package_run_with_its_page() {
+    let exercise = Exercise(Fixture::new(&[(PAGE, "# A library\n")]));
+    exercise.write("ex/Cargo.toml", "[package]\nname = \"clock\"\nedition = \"2021\"\n");
+    exercise
+        .write("ex/src/lib.rs", "#[test] fn ticks() {}\n#[test] fn tocks() { panic!(\"late\") }");
+    let problems = exercise.tested().concat();
+    assert!(problems.starts_with("src/ex/README.md:1: src/ex fails: test tocks\n"), "{problems}");
+    assert!(problems.contains("late"), "{problems}");
+    exercise.write("ex/src/lib.rs", "#[test] fn ticks() {}");
+    assert_eq!(exercise.tested(), [""; 0]);
+    for words in [".", "--tests ."] {
+        assert!(exercise.built(words).contains(">test ticks ... ok<"), "{words}");
+    }
+    exercise.write("ex/tests/idle.rs", "fn forgotten() {}");
+    assert!(exercise.tested().concat().contains("no test ran in tests"));
+    assert!(!exercise.0.project().src().join("ex/target").exists());
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn the_tests_in_python_run_with_their_page() {
+    let case = "import unittest\nclass Clock(unittest.TestCase):\n  def test_a(self): ";
+    for (file, text, says) in [
+        ("test_a.py", "from main import N\ndef test_a(): assert N == 1", ""),
+        ("test_a.py", "def test_a(): pass\ndef test_b(): assert 0", "fails: test test_b\n"),
+        ("tests/test_a.py", "from main import N\ndef test_a(): assert N == 2", "test test_a\n"),
+        ("checks.py", &format!("{case}self.fail()"), "test_a\n"),
+        ("a_test.py", &format!("{case}self.skipTest('later')"), "no test ran"),
+        ("test_a.py", "def check(): assert 0", "no test ran"),
+        ("test_a.py", "async def test_a(): assert 0", "test_a"),
+        ("test_a.py", "import missing\ndef test_a(): pass", "missing"),
+        ("test_network.py", "raise SystemExit('a script, which runs only if a page says so')", ""),
+    ] {
+        let exercise = Exercise::new("N = 1");
+        exercise.write(&format!("ex/{file}"), text);
+        let problems = exercise.tested().concat();
+        assert!(
+            problems.contains(says) && problems.is_empty() == says.is_empty(),
+            "{text}: {problems}"
+        );
+    }
+    let exercise = Exercise::new("");
+    exercise.write("ex/test_a.py", "def test_a(): pass");
+    assert!(exercise.built("test_a.py").contains(">test test_a ... ok<"));
+}
+
+#[test]
+#[ignore = "needs pytest"]
+fn a_test_may_use_the_features_of_pytest() {
+    let exercise = Exercise::new("");
+    exercise.write("ex/conftest.py", "import pytest\n@pytest.fixture\ndef limit(): return 2");
+    let test = "import pytest\n@pytest.mark.parametrize('n', [1, 2])\ndef test_a(n, limit): assert n < limit";
+    exercise.write("ex/test_a.py", test);
+    let problems = exercise.tested().concat();
+    assert!(problems.contains("fails: test test_a[2]\n"), "{problems}");
+}
+
+#[test]
+#[ignore = "needs wasmtime"]
+fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change() {
+    let exercise = Exercise(Fixture::new(&[(PAGE, "")]));
+    let (project, code) = (exercise.0.project(), shell::code_folder());
+    starters::write(&code, "fifo-link", &project.src().join("ex")).unwrap();
+    starters::write(&code, "fifo-link", &project.code().join("python")).unwrap();
+    fs::copy(code.join("python/submission.py"), project.code().join("python/submission.py"))
+        .unwrap();
+    exercise.write("ex/README.md", "{{#run .}}\n");
+    let shown = exercise.built(".");
+    assert!(shown.contains("steps passed") && shown.contains('✗'), "{shown}");
+    // Without the grader, only a kept grade can be shown.
+    fs::remove_file(project.code().join("python/submission.py")).unwrap();
+    exercise.write("ex/notes.txt", "Nearly there.");
+    assert_eq!(exercise.built("."), shown);
+    exercise.write("ex/main.py", "class Fifo(");
+    assert!(exercise.built(".").contains("could not be graded"));
+    assert_eq!(exercise.tested(), [""; 0]);
 }

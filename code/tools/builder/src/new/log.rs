@@ -1,0 +1,88 @@
+//! Projects in the owner's log. Such a project lies below `src/`, and its README is its page.
+
+use anyhow::{Context, Result};
+use front::course::item_in;
+use front::project::Project;
+use std::path::Path;
+
+/// The heading of SUMMARY.md above which an owner's pages go, because updates of the course change nothing there.
+const PLACE: &str = "# Study and reference";
+
+/// Returns whether a folder, whose path is absolute, is in the log.
+pub(crate) fn contains(project: &Project, folder: &Path) -> bool {
+    folder.parent().is_some_and(|parent| parent.starts_with(project.src()))
+}
+
+/// Returns the path by which a project names the notebook's folder `code`. In the log it is relative, so that it holds in a clone.
+pub(crate) fn path_to_code(project: &Project, folder: &Path) -> String {
+    match folder.strip_prefix(project.root()) {
+        Ok(below) if contains(project, folder) => "../".repeat(below.iter().count()) + "code",
+        _ => project.code().display().to_string(),
+    }
+}
+
+/// Puts the grade into a new project's README, and lists that page under this title, if the project is in the log.
+pub(crate) fn add(project: &Project, folder: &Path, title: &str) -> Result<()> {
+    if !contains(project, folder) {
+        return Ok(());
+    }
+    let readme = folder.join("README.md");
+    let page = project.name_of(&readme);
+    rewrite(&readme, |text| text.replacen("\n\n", "\n\n{{#run .}}\n\n", 1))?;
+    let below_src = page.strip_prefix("src/").unwrap_or(&page);
+    rewrite(&project.src().join("SUMMARY.md"), |text| with_page(text, title, below_src))?;
+    println!("Its page {page} shows its grade, and is listed in src/SUMMARY.md.");
+    Ok(())
+}
+
+fn rewrite(file: &Path, change: impl Fn(&str) -> String) -> Result<()> {
+    shell::read_text(file)
+        .and_then(|text| front::files::replace(file, change(&text)))
+        .with_context(|| file.display().to_string())
+}
+
+/// Returns the text of SUMMARY.md with a line for the page, unless it has one.
+fn with_page(summary: &str, title: &str, page: &str) -> String {
+    let mut lines: Vec<_> = summary.lines().collect();
+    if lines.iter().any(|line| item_in(line).flatten().as_deref() == Some(page)) {
+        return summary.to_owned();
+    }
+    let target = if page.contains([' ', '(', ')']) { format!("<{page}>") } else { page.into() };
+    let item = format!("- [{title}]({target})");
+    let heading = lines.iter().position(|line| line.trim_end() == PLACE);
+    let after_items = lines.iter().rposition(|line| item_in(line).is_some()).map(|at| at + 1);
+    let at = heading.or(after_items).unwrap_or(lines.len());
+    lines.splice(at..at, [&*item, ""]);
+    let line_break = if summary.contains("\r\n") { "\r\n" } else { "\n" };
+    lines.join(line_break) + line_break
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::fs;
+
+    #[test]
+    fn only_a_project_in_the_log_has_a_relative_path() {
+        let project = Project::at(Path::new("/book"));
+        assert_eq!(path_to_code(&project, Path::new("/book/src/log/a")), "../../../code");
+        assert!(Path::new(&path_to_code(&project, Path::new("/book/code/target/a"))).has_root());
+    }
+
+    #[test]
+    fn a_project_s_readme_becomes_a_listed_page_with_its_grade() {
+        let root = tempfile::tempdir().unwrap();
+        let project = Project::at(root.path());
+        let (folder, summary) = (project.src().join("my raft"), project.src().join("SUMMARY.md"));
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(&summary, format!("- [A](a.md)\r\n\r\n{PLACE}\r\n")).unwrap();
+        for _ in 0..2 {
+            fs::write(folder.join("README.md"), "# Raft\n\nTask\n\nMore\n").unwrap();
+            add(&project, &folder, "Raft").unwrap();
+        }
+        let listed = format!("- [A](a.md)\r\n\r\n- [Raft](<my raft/README.md>)\r\n\r\n{PLACE}\r\n");
+        assert_eq!(fs::read_to_string(summary).unwrap(), listed);
+        let page = fs::read_to_string(folder.join("README.md")).unwrap();
+        assert_eq!(page, "# Raft\n\n{{#run .}}\n\nTask\n\nMore\n");
+    }
+}
