@@ -31,7 +31,7 @@ pub(crate) fn add(project: &Project, folder: &Path, title: &str) -> Result<()> {
     rewrite(&readme, |text| text.replacen("\n\n", "\n\n{{#run .}}\n\n", 1))?;
     let below_src = page.strip_prefix("src/").unwrap_or(&page);
     rewrite(&project.src().join("SUMMARY.md"), |text| with_page(text, title, below_src))?;
-    println!("Its page {page} shows its grade, and is listed in src/SUMMARY.md.");
+    println!("The page {page} shows the project's grade, and is now listed in src/SUMMARY.md.");
     Ok(())
 }
 
