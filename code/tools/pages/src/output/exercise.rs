@@ -107,7 +107,7 @@ fn find(project: &Project, course: &Course, list: &[OwnExercise], typed: &str) -
 
 /// Returns the first run on an exercise's page, or else its only program, or else the one for which its folder stands.
 fn only_run(project: &Project, exercise: &OwnExercise) -> Result<Run> {
-    let OwnExercise { name, page, runs, is_run, .. } = exercise;
+    let OwnExercise { name, page, runs, on_page, .. } = exercise;
     let is_main = |run: &&Run| run.program().is_some_and(Program::stands_for_folder);
     let path = |run: &Run| match &run.target {
         Target::Program(program, _) => project.name_of(program.path()),
@@ -117,7 +117,7 @@ fn only_run(project: &Project, exercise: &OwnExercise) -> Result<Run> {
         ([], _) => bail!(
             "exercise {name} (src/{page}) has no program; to give it one, put a file of Python or a Cargo package beside its page"
         ),
-        ([first, ..], _) if *is_run || runs.len() == 1 => Ok(first.clone()),
+        ([first, ..], _) if *on_page > 0 || runs.len() == 1 => Ok(first.clone()),
         (_, Some(main)) => Ok(main.clone()),
         _ => {
             let paths: Vec<_> = runs.iter().map(path).collect();

@@ -26,8 +26,10 @@ pub fn of_page(outline: &Outline<'_>, page: &str) -> Tables {
     let names = outline.pages.get(page).into_iter().flat_map(|it| &it.tables);
     let table = |name: &String| match &**name {
         "exercises" => {
-            let rows =
-                outline.own_exercises().iter().flat_map(|it| it.rows(outline.cache().project()));
+            let rows = outline
+                .own_exercises()
+                .iter()
+                .flat_map(|it| it.as_published().rows(outline.cache().project()));
             Some(exercises(&outline.course, &rows.collect::<Vec<_>>(), &base))
         }
         _ => table(name, &outline.course, &terms, &base),
@@ -229,6 +231,20 @@ fn glossary_table(course: &Course, terms: Terms<'_>, base: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_front_page_has_a_row_for_each_program_that_a_page_shows() {
+        let fixture = notes::fixture::Fixture::new(&[
+            ("src/a.md", "<!-- generated: exercises -->\n<!-- end -->\n"),
+            ("src/w/b.md", "{{#run one.py}}\n\n{{#run two.py}}\n\n%%\n{{#run draft.py}}\n%%\n"),
+            ("src/w/one.py", "print()"),
+            ("src/w/two.py", "print()"),
+            ("src/w/draft.py", "print()"),
+        ]);
+        let table = &of_page(&Outline::read(fixture.project(), true).unwrap(), "a.md")["exercises"];
+        let named = ["one.py", "two.py", "draft.py"].map(|file| table.contains(file));
+        assert_eq!((named, table.lines().count()), ([true, true, false], 4), "{table}");
+    }
 
     #[test]
     fn only_a_published_readme_is_linked_as_the_index_of_its_folder() {

@@ -25,8 +25,8 @@ pub struct OwnExercise {
     pub line: Option<usize>,
     /// The runs on its page, and then its other programs.
     pub runs: Vec<Run>,
-    /// Whether its page has the first of these runs.
-    pub is_run: bool,
+    /// The number of these runs that are on its page.
+    pub on_page: usize,
     /// The word by which `cargo book exercise` finds it.
     pub name: String,
     /// Its folder below `src/`, if that is not its page's.
@@ -42,6 +42,12 @@ impl OwnExercise {
     /// Returns its numbers as a table shows them.
     pub(crate) fn label(&self) -> String {
         self.numbers().map(|number| number.to_string()).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns it without the programs that its page does not run. A site must not name these, because only private text or a
+    /// hidden solution may use them.
+    pub(crate) fn as_published(&self) -> Self {
+        Self { runs: self.runs[..self.on_page].to_vec(), ..self.clone() }
     }
 
     /// Returns its rows in an index: itself, or one for each of several programs, named by that program's path.
@@ -98,7 +104,7 @@ impl Exercises<'_> {
                     self.place_for(&mut list, &placed.page, placed.run.program())
                 });
                 list[at].runs.push(placed.run.clone());
-                list[at].is_run = true;
+                list[at].on_page += 1;
             }
         }
         for (program, page) in self.programs() {
@@ -205,7 +211,7 @@ impl Exercises<'_> {
             };
             if !runs.is_empty() && !own.runs.first().is_some_and(is_among_them) {
                 own.runs = runs;
-                own.is_run = false;
+                own.on_page = 0;
             }
         }
     }

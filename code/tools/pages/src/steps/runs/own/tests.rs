@@ -219,7 +219,7 @@ impl Exercise {
     /// Returns the problems that a test of the page finds.
     fn tested(&self) -> Vec<String> {
         let project = self.0.project();
-        let (suites, passes) = (Suites::of(project).unwrap(), Default::default());
+        let (suites, passes) = (Suites::of(project).unwrap(), snippets::passes::Passes::default());
         let outcome = super::super::check(project, &self.0.pages(), &suites, &passes);
         outcome.problems.iter().map(ToString::to_string).collect()
     }
