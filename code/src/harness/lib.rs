@@ -167,7 +167,7 @@ impl<N: Node> Harness<N> {
     }
 
     /// Like [`Harness::runs`], but the fault generator adds [whatever the model allows](Setup::with_any_faults).
-    pub(crate) fn runs_with_any_faults(
+    pub fn runs_with_any_faults(
         self,
         count: u64,
         setup: impl Fn(u64) -> Setup<N> + 'static,

@@ -19,7 +19,24 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
 }
 
-/// Returns the words that a Markdown file has in backticks, or in a block of Rust.
+/// Returns the words that a piece of code uses as the names of items, and as `.name` those that may be fields. That leaves
+/// out its variables, and the words of a command.
+fn names_in(code: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for word in words(code) {
+        let field = format!(".{word}");
+        let is_member = word == code || code.contains(&field);
+        let is_called = code.contains(&format!("{word}("));
+        let is_in_path = code.contains(&format!("::{word}")) || code.contains(&format!("{word}::"));
+        if is_member || is_called || is_in_path || word.starts_with(char::is_uppercase) {
+            names.push(word.to_owned());
+        }
+        names.extend(is_member.then_some(field));
+    }
+    names
+}
+
+/// Returns the names that a Markdown file has in backticks, or in a block of Rust.
 fn shown_in(file: &Path) -> Vec<String> {
     let text = fs::read_to_string(file).unwrap();
     let (mut shown, mut is_rust) = (Vec::new(), false);
@@ -27,10 +44,10 @@ fn shown_in(file: &Path) -> Vec<String> {
         match event {
             Event::Start(Tag::CodeBlock(kind)) => is_rust = format!("{kind:?}").contains("rust"),
             Event::End(TagEnd::CodeBlock) => is_rust = false,
-            Event::Code(code) => shown.extend(words(&code).map(String::from)),
+            Event::Code(code) => shown.extend(names_in(&code)),
             Event::Text(code) if is_rust && !code.contains("{{#") => {
                 let lines = code.lines().filter_map(|line| line.split("//").next());
-                shown.extend(lines.flat_map(words).map(String::from));
+                shown.extend(lines.flat_map(names_in));
             }
             _ => {}
         }
@@ -49,14 +66,19 @@ fn public_names(notebook: &Project, only_visible: bool) -> BTreeSet<String> {
                 is_hidden |= line.starts_with("#[doc(hidden)") || line.starts_with("#[deprecated");
                 continue;
             }
-            let name = line.strip_prefix("pub ").and_then(|rest| {
-                words(rest).find(|word| !KEYWORDS.contains(word)).filter(|word| *word != "use")
-            });
-            names.extend(name.filter(|_| !(is_hidden && only_visible)).map(String::from));
+            names.extend(declared_in(line).filter(|_| !(is_hidden && only_visible)));
             is_hidden = false;
         }
     }
     names
+}
+
+/// Returns the name that a line makes public, and that of a field as `.name`.
+fn declared_in(line: &str) -> Option<String> {
+    let rest = line.strip_prefix("pub ")?;
+    let name = words(rest).find(|word| !KEYWORDS.contains(word)).filter(|word| *word != "use")?;
+    let is_field = rest.starts_with(&format!("{name}:"));
+    Some(if is_field { format!(".{name}") } else { name.to_owned() })
 }
 
 #[test]
