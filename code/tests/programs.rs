@@ -13,11 +13,11 @@ static FILES: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
     if let Some(files) = std::env::var_os("DISTSYS_PROGRAMS") {
         return serde_json::from_slice(files.as_encoded_bytes()).expect("it is an object of paths");
     }
-    let manifest = shell::code_folder().join("Cargo.toml");
     let mut cargo = Command::new(env!("CARGO"));
     // With this test, cargo compiles the programs. After a plain `cargo test`, nothing is left to do.
-    cargo.args(["test", "--quiet", "--no-run", "--test", "programs", "--manifest-path"]);
-    cargo.arg(manifest).arg("--message-format=json-render-diagnostics");
+    cargo.args(["test", "--quiet", "--no-run", "--test", "programs"]);
+    // In `examples`, where some tests start, cargo has other settings and would compile everything again.
+    cargo.current_dir(shell::code_folder()).arg("--message-format=json-render-diagnostics");
     let output = cargo.stderr(Stdio::inherit()).output().expect("cargo starts");
     assert!(output.status.success(), "the exercises do not compile");
     let program = |line: &str| {
@@ -27,7 +27,7 @@ static FILES: LazyLock<BTreeMap<String, PathBuf>> = LazyLock::new(|| {
     text(&output).lines().filter_map(program).collect()
 });
 
-/// Runs a program with these options. The name of an exercise's program is that of its file.
+/// Runs a program with these options. The name of an exercise's program is that of its folder.
 pub fn run(program: &str, options: &[&str]) -> Output {
     let number = program.strip_prefix("ex").and_then(|name| name[..2].parse::<u8>().ok());
     let mut command = Command::new(&FILES[if number.is_some() { "exercises" } else { program }]);
@@ -45,10 +45,9 @@ pub fn exercises() -> Vec<String> {
     let examples = shell::code_folder().join("examples");
     let files = std::fs::read_dir(examples).expect("the examples are there");
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
-    let exercises = names.filter_map(|name| name.strip_suffix(".rs").map(str::to_string));
     let program = include_str!("../examples/program/exercises.rs");
     let is_of_the_course = |name: &String| program.contains(&format!("mod {name};"));
-    let mut exercises: Vec<_> = exercises.filter(is_of_the_course).collect();
+    let mut exercises: Vec<_> = names.filter(is_of_the_course).collect();
     exercises.sort();
     exercises
 }

@@ -28,7 +28,7 @@ impl Procedure for Echo {
 }
 
 /// Writes the requests to a stream, and returns the messages that the receiver finds.
-fn through_a_stream() -> Vec<String> {
+pub(crate) fn through_a_stream() -> Vec<String> {
     let frames = REQUESTS.map(|(name, _)| frame(name.as_bytes()).expect("a name fits a frame"));
     let (mut decoder, mut messages) = (Decoder::default(), Vec::new());
     for piece in frames.concat().chunks(PIECE) {
@@ -41,10 +41,10 @@ fn through_a_stream() -> Vec<String> {
 }
 
 /// Sends all requests at once, and returns the time of the first response, in ms.
-fn first_response(matching: Matching) -> Time {
+pub(crate) fn first_response(matching: Matching, network: Network, seed: u64) -> Time {
     let tcp = Fifo::new(2).over(Retransmit::new(2));
     let node = Connection::new(Echo, matching).over(tcp);
-    let mut world = World::new(0, vec![node; 2]).with_network(Network::calm());
+    let mut world = World::new(seed, vec![node; 2]).with_network(network);
     for (number, (name, work)) in (0..).zip(REQUESTS) {
         let op = OpId { client: 0, number };
         world.request(A, Call { op, to: B, args: (name.to_string(), work) });
@@ -67,9 +67,9 @@ fn main() {
     let messages = through_a_stream();
     println!("Reassembled from pieces of {PIECE} bytes: {}", messages.join(", "));
     println!("Matching by order:");
-    let by_order = first_response(Matching::ByOrder);
+    let by_order = first_response(Matching::ByOrder, Network::calm(), 0);
     println!("Matching by request ID:");
-    let by_id = first_response(Matching::ByNumber);
+    let by_id = first_response(Matching::ByNumber, Network::calm(), 0);
 
     let (_, slow) = REQUESTS[0];
     assert_eq!(messages, REQUESTS.map(|(name, _)| name), "framing should preserve messages");

@@ -1,20 +1,19 @@
 //! The command `cargo book exercise 2`: how a remote call differs from a local one.
-//! The answer that the page shows is `answers/ex02_remote_or_local.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
-//! The shop calls the payments service, and gives up after 50 ms without an answer. The program runs
-//! this call in seven situations: the request or the answer is lost, the server is slow, or it
-//! crashes. Then it compares byte for byte what the shop has seen.
+//! For each of the answer's scenarios, it compares byte for byte what the shop has seen when it gives up.
 
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "main.rs"]
+mod answer;
+
+use answer::Node;
 use distsys::draw::label;
-use distsys::layer::names::{A, B};
-use distsys::layer::{Layer, MILLIS, Time};
-use distsys::rpc::payments::PaymentRequest;
-use distsys::rpc::{Payments, Rpc, Stub};
-use distsys::service::{Call, CallEvent, OpId};
-use distsys::sim::{EventId, Fate, Fault, Network, PacketId, Script, Text, What, World};
+use distsys::layer::names::A;
+use distsys::layer::{MILLIS, Time};
+use distsys::service::CallEvent;
+use distsys::sim::{Fault, Script, Text, What, World};
 use distsys::spec::view::{Seen, view};
-use distsys::stack::Stack;
-use notebook::json::Json;
 use std::process::ExitCode;
 
 const HELP: &str = "\
@@ -58,30 +57,15 @@ fn options() -> Result<Option<Time>, String> {
     Ok(Some(slow * MILLIS))
 }
 
-type Shop = Stack<Stub<Payments, Json>, Rpc<String, String>>;
-
-/// The situations: a title, how long the work takes, and the faults of the run.
-fn worlds(slow: Time) -> Vec<(&'static str, Time, Script)> {
-    let usual = 5 * MILLIS;
-    let lost = |from, to| {
-        let packet = PacketId { from, to, ordinal: 1, copy: 0 };
-        Script { fates: [(packet, Fate::Lost)].into(), ..Script::default() }
-    };
-    // The server crashes when the work is done: before it charges the card, or after one effect.
-    let crash = |effects| {
-        let done = EventId::Timer { node: B, timer: "First(Work(1))".to_string(), ordinal: 1 };
-        Script { crashes: [(done, effects)].into(), ..Script::default() }
-    };
-    let down = Script { faults: Some(vec![(0, Fault::Crash(B))]), ..Script::default() };
-    vec![
-        ("the request is lost", usual, lost(A, B)),
-        ("the answer is lost", usual, lost(B, A)),
-        ("the server is down", usual, down),
-        ("the server crashes before it charges", usual, crash(0)),
-        ("the server crashes after it has charged", usual, crash(1)),
-        ("the server is slow", slow, Script::default()),
-        ("nothing goes wrong", usual, Script::default()),
-    ]
+/// Returns the answer's scenarios, in which the slow server has this delay.
+fn scenarios(slow: Time) -> [(&'static str, Script); 7] {
+    let mut scenarios = answer::scenarios();
+    for (_, fault) in scenarios.iter_mut().flat_map(|(_, script)| &mut script.faults).flatten() {
+        if let Fault::Slow(_, delay) = fault {
+            *delay = slow;
+        }
+    }
+    scenarios
 }
 
 /// The outcome of one situation.
@@ -96,8 +80,8 @@ struct Outcome {
 
 /// Returns whether all situations but the last look the same to the shop.
 fn exercise(slow: Time) -> Result<bool, String> {
-    let worlds = worlds(slow);
-    let seen = worlds.iter().map(|(_, takes, script)| look(*takes, script.clone()));
+    let worlds = scenarios(slow);
+    let seen = worlds.iter().map(|(_, script)| look(script.clone()));
     let seen = seen.collect::<Result<Vec<_>, _>>()?;
     println!("If the request is lost, the shop sees these events before it gives up:\n");
     for (at, what) in &seen[0].trace {
@@ -126,12 +110,8 @@ fn exercise(slow: Time) -> Result<bool, String> {
 }
 
 /// Runs one situation.
-fn look(takes: Time, script: Script) -> Result<Outcome, String> {
-    let node = |takes| Stub::new(Payments::new(takes)).over(Rpc::new().with_tries(1));
-    let nodes: Vec<Shop> = vec![node(0), node(takes)];
-    let mut world = World::new(0, nodes).with_network(Network::calm()).with_script(script);
-    let op = OpId { client: 0, number: 0 };
-    world.request(A, Call { op, to: B, args: PaymentRequest::example() });
+fn look(script: Script) -> Result<Outcome, String> {
+    let mut world = answer::call(script);
     world.run_until(50 * MILLIS).map_err(|error| error.to_string())?;
     let trace = view(&world.trace().text(), A);
     let state = world.node(A).map_or_default(|state| format!("{state:#?}"));
@@ -158,8 +138,8 @@ fn short(what: &What<Text>) -> String {
 }
 
 /// How often the card was charged so far.
-fn charged(world: &World<Shop>) -> usize {
-    let charges = |what: &What<Shop>| {
+fn charged(world: &World<Node>) -> usize {
+    let charges = |what: &What<Node>| {
         matches!(what, What::Deliver { indication: CallEvent::Executed { .. } })
     };
     world.trace().records.iter().filter(|record| charges(&record.what)).count()

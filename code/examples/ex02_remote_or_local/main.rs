@@ -2,16 +2,17 @@
 
 use distsys::layer::names::{A as SHOP, B as SERVER};
 use distsys::layer::{Layer, MILLIS};
-use distsys::rpc::payments::PaymentRequest;
+use distsys::rpc::payments::{PaymentRequest, PaymentStatus};
 use distsys::rpc::{Payments, Rpc, Stub, Typed};
 use distsys::service::{Call, CallEvent, OpId};
 use distsys::sim::{Fate, Fault, Network, PacketId, Script, What, World};
+use distsys::stack::Stack;
 
 /// How often the shop sends its request. It waits 50 ms for each response.
 const TRIES: u32 = 1;
 
 /// Returns the faults of each scenario. The server works on the call from 10 to 15 ms.
-fn scenarios() -> [(&'static str, Script); 7] {
+pub(crate) fn scenarios() -> [(&'static str, Script); 7] {
     let lose_first = |from, to| {
         let packet = PacketId { from, to, ordinal: 1, copy: 0 };
         Script { fates: [(packet, Fate::Lost)].into(), ..Script::default() }
@@ -29,13 +30,21 @@ fn scenarios() -> [(&'static str, Script); 7] {
     ]
 }
 
-/// Makes one call. Returns the number of charges, and the result that the shop sees.
-fn pay(faults: Script) -> (u32, String) {
+pub(crate) type Node = Stack<Stub<Payments, Typed>, Rpc<PaymentRequest, PaymentStatus>>;
+
+/// Returns a world in which the shop is about to make one call.
+pub(crate) fn call(faults: Script) -> World<Node> {
     let stub: Stub<Payments, Typed> = Stub::new(Payments::new(5 * MILLIS));
     let node = stub.over(Rpc::new().with_tries(TRIES));
     let mut world = World::new(0, vec![node; 2]).with_network(Network::calm()).with_script(faults);
     let op = OpId { client: 0, number: 0 };
     world.request(SHOP, Call { op, to: SERVER, args: PaymentRequest::example() });
+    world
+}
+
+/// Makes one call. Returns the number of charges, and the result that the shop sees.
+fn pay(faults: Script) -> (u32, String) {
+    let mut world = call(faults);
     world.run().expect("the run ends");
 
     let (mut charges, mut seen) = (0, String::new());

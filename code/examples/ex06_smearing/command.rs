@@ -1,12 +1,12 @@
 //! The command `cargo book exercise 6`: errors that a smeared leap second causes.
-//! The answer that the page shows is `answers/ex06_smearing.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! Four clocks go through the same leap second: one jumps, one stands still, one is smeared linearly and one along a
 //! cosine, both from noon to noon. Each clock is right before and after. In between, they are wrong by up to a second,
 //! and by different amounts.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex06_smearing.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use distsys::clock::smear::{HOUR, Leap};

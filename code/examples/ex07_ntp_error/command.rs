@@ -1,16 +1,18 @@
 //! The command `cargo book exercise 7`: how wrong the NTP estimate can be, for a given delay.
-//! The answer that the page shows is `answers/ex07_ntp_error.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
-//! A client that is 40 ms behind asks a server for the time. The request and the answer take a fixed time together,
-//! which is split between them in every way. Each split is a run of the simulator, and the table shows the client's
-//! estimate.
+//! It splits a given delay between the request and the response in several ways, and prints the client's estimates.
 
-use distsys::clock::{Estimate, Estimated};
-use distsys::lectures::clocks::{BEHIND, ntp_exchange};
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "main.rs"]
+mod answer;
+
 use distsys::node::{MILLIS, Time};
-use distsys::sim::What;
 use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;
+
+/// How far the client's clock really is behind the server's.
+const BEHIND: Time = answer::SKEW * MILLIS;
 
 const HELP: &str = "\
 Exercise 7: how wrong the NTP estimate can be, for a given delay.
@@ -69,10 +71,11 @@ fn print(delay: Time, splits: u64) {
     let mut worst = 0;
     for step in 0..=splits {
         let there = delay * step / splits;
-        let Some(estimate) = estimate(there, delay - there) else { continue };
-        let error = estimate.skew - BEHIND as i64;
+        // The error does not depend on the skew, so it has the unit of the latencies: here, nanoseconds.
+        let exchange = answer::exchange(there, delay - there);
+        let error = exchange.skew() - answer::SKEW as i64;
         worst = worst.max(error.unsigned_abs());
-        let columns = [there as i64, (delay - there) as i64, estimate.delay as i64, estimate.skew];
+        let columns = [there as i64, (delay - there) as i64, delay as i64, BEHIND as i64 + error];
         let columns = columns.map(|column| format!("{:>8}", ms(column))).join(" ");
         println!("{columns} {:>8}", signed(error));
     }
@@ -84,15 +87,6 @@ fn print(delay: Time, splits: u64) {
         "The worst error is {worst} ms, and half of the round-trip delay is {half} ms. The estimate is worst when one \
          direction takes all the time."
     ));
-}
-
-/// Returns the client's estimate if request and answer take this long.
-fn estimate(there: Time, back: Time) -> Option<Estimate> {
-    let trace = ntp_exchange(there, back);
-    trace.records.iter().find_map(|record| match record.what {
-        What::Deliver { indication: Estimated::Answer(estimate) } => Some(estimate),
-        _ => None,
-    })
 }
 
 /// Milliseconds, with as many digits behind the point as it needs.

@@ -7,12 +7,12 @@ const DELAY: u64 = 10;
 /// The least time that a message can take.
 const MIN_LATENCY: u64 = 0;
 /// How far the client's clock really is behind the server's.
-const SKEW: u64 = 40;
+pub(crate) const SKEW: u64 = 40;
 /// The time that the server needs to respond.
 const PROCESSING: u64 = 3;
 
 /// Returns the four timestamps of an exchange with these latencies.
-fn exchange(request: u64, response: u64) -> Exchange {
+pub(crate) fn exchange(request: u64, response: u64) -> Exchange {
     let t1 = 1_000;
     let t2 = t1 + request + SKEW;
     let t3 = t2 + PROCESSING;

@@ -1,5 +1,5 @@
 //! The command `cargo book exercise 8`: happens-before is a strict partial order.
-//! The answer that the page shows is `answers/ex08_strict_partial_order.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! The proof is on the page. Here it is tried: all drawings of a few events are made, those in which
 //! a message arrives before it is sent among them, and it is counted where the claims hold.

@@ -1,12 +1,12 @@
 //! The command `cargo book exercise 9`: of two events, one happened before the other, or they are concurrent; never two
 //! of these at once.
-//! The answer that the page shows is `answers/ex09_before_after_concurrent.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! The proof is on the page. Here all executions of a few events are tried; and some statements that
 //! are easily mixed up with it are refuted.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex09_before_after_concurrent.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use distsys::spec::causality::{Relation, directly_before};

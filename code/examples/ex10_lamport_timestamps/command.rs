@@ -1,5 +1,8 @@
 //! The command `cargo book exercise 10`: the Lamport timestamps of a run of four nodes and nine messages.
-//! The answer that the page shows is `answers/ex10_lamport_timestamps.rs`.
+//! The answer that the page shows is `main.rs`.
+
+#[path = "main.rs"]
+mod answer;
 
 use distsys::clock::Lamport;
 use notebook::stamps::Practice;
@@ -11,23 +14,10 @@ pub(crate) fn main() -> ExitCode {
         Err(status) => return status,
     };
     println!("Lamport timestamps\n");
-    let run = Practice::of(&Lamport::new());
-    run.print(u64::to_string);
-    notebook::conclude(&conclusion(&run));
-    run.draw(file)
-}
-
-fn conclusion(run: &Practice<u64>) -> String {
-    let is_less = |a: usize, b: usize| run.stamps.times[a] < run.stamps.times[b];
-    if run.pairs().any(|(a, b)| run.before.holds(a, b) && !is_less(a, b)) {
-        return "An event's timestamp is not greater than that of an event that happened before it, so the clock has a bug.".into();
-    }
-    let rule = "Whenever a -> b, the timestamp of a is less than that of b.";
-    match run.pairs().find(|&(a, b)| is_less(a, b) && !run.before.holds(a, b)) {
-        Some((a, b)) => format!(
-            "{rule} The converse is false: \"{}\" has a smaller timestamp than \"{}\", but the two events are concurrent.",
-            run.names[a], run.names[b]
-        ),
-        None => rule.to_string(),
-    }
+    answer::main();
+    notebook::conclude(
+        "Whenever a -> b, the timestamp of a is less than that of b. The converse is false, because concurrent events \
+         can have different timestamps too.",
+    );
+    Practice::of(&Lamport::new()).draw(file)
 }

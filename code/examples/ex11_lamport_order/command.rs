@@ -1,11 +1,11 @@
 //! The command `cargo book exercise 11`: the order that Lamport timestamps give is a causal order.
-//! The answer that the page shows is `answers/ex11_lamport_order.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! The proof is on the page. Here all executions of a few events are tried, with the very clocks of
 //! section 4.1; and it is shown that each part of the rule is needed.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex11_lamport_order.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use distsys::clock::Lamport;

@@ -13,7 +13,7 @@ const RUN: &[&[&str]] = &[
     &["receive m3", "receive m4", "receive m6"],
 ];
 
-fn main() {
+pub(crate) fn main() {
     let (names, events) = (RUN.concat(), events(RUN));
     let clocks = vec![Vector::new(RUN.len() as u32); RUN.len()];
     let times = stamp(clocks, &events).expect("no message may arrive before it is sent");

@@ -1,8 +1,8 @@
 //! The command `cargo book exercise 13`: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
-//! The answer that the page shows is `answers/ex13_what_timestamps_tell.rs`.
+//! The answer that the page shows is `main.rs`.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex13_what_timestamps_tell.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use answer::{by_lamport, by_vectors};

@@ -84,7 +84,7 @@ fn updates() {
     );
 }
 
-fn main() {
+pub(crate) fn main() {
     scheduling_and_io();
     files();
     certificates();

@@ -1,5 +1,5 @@
 //! The command `cargo book exercise 15`: which broadcast implies which.
-//! The answer that the page shows is `answers/ex15_which_implies_which.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! Goes through all small executions, and asks of each which services allow it. Where one service
 //! allows what another forbids, the smallest such execution is drawn.

@@ -1,5 +1,6 @@
 // Exercise 17: with physical timestamps, clock skew loses acknowledged writes.
 
+use distsys::layer::NodeId;
 use distsys::layer::names::{A, B};
 use distsys::replication::register::Register;
 use distsys::replication::timestamped::{ByTimeOfDay, LastWriterWins};
@@ -10,14 +11,14 @@ const INTERVAL: u64 = 10;
 /// How far B's clock is ahead of A's in each experiment, in ms.
 const SKEWS: [u64; 4] = [0, 5, 20, 1_000];
 
-/// Counts the writes that lose to an older value when B and A take turns to write.
-fn lost<R: Register<Written = u64>>(skew: u64) -> u64 {
+/// Counts the writes that lose to an older value when these nodes write one after another.
+pub(crate) fn lost<R: Register<Written = u64>>(writers: &[NodeId], every: u64, skew: u64) -> u64 {
     // Each write reaches both replicas before the next, so one record represents both.
     let mut record = R::default();
     let mut lost = 0;
-    for value in 1..=WRITES {
-        let now = value * INTERVAL;
-        let (writer, clock) = if value % 2 == 1 { (B, now + skew) } else { (A, now) };
+    for (value, &writer) in (1..).zip(writers) {
+        let now = value * every;
+        let clock = if writer == B { now + skew } else { now };
         record = record.merge(&record.write(writer, clock, Some(value)));
         if record.values() != [Some(value)] {
             lost += 1;
@@ -27,8 +28,9 @@ fn lost<R: Register<Written = u64>>(skew: u64) -> u64 {
 }
 
 fn main() {
-    let physical = SKEWS.map(lost::<ByTimeOfDay<u64>>);
-    let lamport = SKEWS.map(lost::<LastWriterWins<u64>>);
+    let writers: Vec<_> = [B, A].into_iter().cycle().take(WRITES as usize).collect();
+    let physical = SKEWS.map(|skew| lost::<ByTimeOfDay<u64>>(&writers, INTERVAL, skew));
+    let lamport = SKEWS.map(|skew| lost::<LastWriterWins<u64>>(&writers, INTERVAL, skew));
     println!("Writes lost out of {WRITES}, with one write every {INTERVAL} ms:");
     println!("   skew  physical  Lamport");
     for (i, skew) in SKEWS.iter().enumerate() {

@@ -20,7 +20,7 @@ const TERMS: [(NodeId, &[Replicated]); 3] = [
 ];
 const ELECTION: Event<Raft<Msg>> = Event::Timeout(Timer::Election);
 
-fn main() {
+pub(crate) fn main() {
     let mut cluster = Cluster {
         nodes: PerNode::new(3, Raft::new(3)),
         disks: PerNode::new(3, RaftState::default()),

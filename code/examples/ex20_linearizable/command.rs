@@ -1,9 +1,9 @@
 //! The command `cargo book exercise 20`: is this history linearizable? Decided twice: by following all possible states
 //! from return to return, and by the checker.
-//! The answer that the page shows is `answers/ex20_linearizable.rs`.
+//! The answer that the page shows is `main.rs`.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex20_linearizable.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use answer::Action;

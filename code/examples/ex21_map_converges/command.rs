@@ -1,11 +1,11 @@
 //! The command `cargo book exercise 21`: the map CRDT by operations converges.
-//! The answer that the page shows is `answers/ex21_map_converges.rs`.
+//! The answer that the page shows is `main.rs`.
 //!
 //! The proof is on the page. Here it is tried: all small histories, each with its messages delivered in every order, to the
 //! very type that the page shows; and to two mutants of it, for which it is not true.
 
 #[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "answers/ex21_map_converges.rs"]
+#[path = "main.rs"]
 mod answer;
 
 use answer::{effects, permutations};

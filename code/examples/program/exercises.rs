@@ -1,51 +1,73 @@
 // The programs of the exercises, in one: `exercise 4 --seed 7`.
 
-/// The exercises are Cargo examples too, so their files lie in the folder above.
+/// The exercises are Cargo examples too, so their folders lie in the folder above.
 #[path = ".."]
 mod examples {
     #[cfg(feature = "ex01")]
+    #[path = "ex01_shared_connection/command.rs"]
     pub(crate) mod ex01_shared_connection;
     #[cfg(feature = "ex02")]
+    #[path = "ex02_remote_or_local/command.rs"]
     pub(crate) mod ex02_remote_or_local;
     #[cfg(feature = "ex03")]
+    #[path = "ex03_deduplication/command.rs"]
     pub(crate) mod ex03_deduplication;
     #[cfg(feature = "ex04")]
+    #[path = "ex04_fifo_link/command.rs"]
     pub(crate) mod ex04_fifo_link;
     #[cfg(feature = "ex05")]
+    #[path = "ex05_fifo_recovery/command.rs"]
     pub(crate) mod ex05_fifo_recovery;
     #[cfg(feature = "ex06")]
+    #[path = "ex06_smearing/command.rs"]
     pub(crate) mod ex06_smearing;
     #[cfg(feature = "ex07")]
+    #[path = "ex07_ntp_error/command.rs"]
     pub(crate) mod ex07_ntp_error;
     #[cfg(feature = "ex08")]
+    #[path = "ex08_strict_partial_order/command.rs"]
     pub(crate) mod ex08_strict_partial_order;
     #[cfg(feature = "ex09")]
+    #[path = "ex09_before_after_concurrent/command.rs"]
     pub(crate) mod ex09_before_after_concurrent;
     #[cfg(feature = "ex10")]
+    #[path = "ex10_lamport_timestamps/command.rs"]
     pub(crate) mod ex10_lamport_timestamps;
     #[cfg(feature = "ex11")]
+    #[path = "ex11_lamport_order/command.rs"]
     pub(crate) mod ex11_lamport_order;
     #[cfg(feature = "ex12")]
+    #[path = "ex12_vector_timestamps/command.rs"]
     pub(crate) mod ex12_vector_timestamps;
     #[cfg(feature = "ex13")]
+    #[path = "ex13_what_timestamps_tell/command.rs"]
     pub(crate) mod ex13_what_timestamps_tell;
     #[cfg(feature = "ex14")]
+    #[path = "ex14_which_clock/command.rs"]
     pub(crate) mod ex14_which_clock;
     #[cfg(feature = "ex15")]
+    #[path = "ex15_which_implies_which/command.rs"]
     pub(crate) mod ex15_which_implies_which;
     #[cfg(feature = "ex16")]
+    #[path = "ex16_lamport_total_order/command.rs"]
     pub(crate) mod ex16_lamport_total_order;
     #[cfg(feature = "ex17")]
+    #[path = "ex17_physical_timestamps/command.rs"]
     pub(crate) mod ex17_physical_timestamps;
     #[cfg(feature = "ex18")]
+    #[path = "ex18_raft_logs/command.rs"]
     pub(crate) mod ex18_raft_logs;
     #[cfg(feature = "ex19")]
+    #[path = "ex19_abd/command.rs"]
     pub(crate) mod ex19_abd;
     #[cfg(feature = "ex20")]
+    #[path = "ex20_linearizable/command.rs"]
     pub(crate) mod ex20_linearizable;
     #[cfg(feature = "ex21")]
+    #[path = "ex21_map_converges/command.rs"]
     pub(crate) mod ex21_map_converges;
     #[cfg(feature = "ex22")]
+    #[path = "ex22_multi_value_map/command.rs"]
     pub(crate) mod ex22_multi_value_map;
 }
 

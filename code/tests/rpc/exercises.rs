@@ -15,7 +15,7 @@ fn prints(program: &str, file: &str) -> String {
 fn recorded_exercise_1_finds_the_messages_and_measures_who_waits() {
     prints("ex01_shared_connection", "ex01.txt");
     let lossy = run("ex01_shared_connection", &["--loss", "40", "--seed", "9"]);
-    assert!(lossy.status.success() && text(&lossy).contains("jam"));
+    assert!(lossy.status.success() && text(&lossy).contains("stock  is answered"));
 }
 
 #[test]

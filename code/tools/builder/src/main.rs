@@ -2,6 +2,7 @@
 
 mod class;
 mod detach;
+mod exercise;
 mod folders;
 mod grade;
 mod ladder;
@@ -19,7 +20,10 @@ fn main() -> ExitCode {
     shell::end_when_output_closes();
     let mut arguments = Parser::from_env();
     let done = match arguments.next() {
-        Ok(Some(Arg::Value(command))) if command == "new" => new::run(arguments),
+        Ok(Some(Arg::Value(command))) if command == "new" => match exercise_in(&mut arguments) {
+            Some(number) => exercise::run(number, arguments),
+            None => new::run(arguments),
+        },
         Ok(Some(Arg::Value(command))) if command == "grade" => grade::run(arguments),
         Ok(Some(Arg::Value(command))) if command == "detach" => detach::run(arguments),
         _ => Err(anyhow!("there is only `new`, `grade` and `detach`")),
@@ -31,4 +35,12 @@ fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+/// Consumes the next argument if it is the number of an exercise.
+fn exercise_in(arguments: &mut Parser) -> Option<u32> {
+    let mut rest = arguments.try_raw_args()?;
+    let number = rest.peek()?.to_str()?.parse().ok()?;
+    rest.next();
+    Some(number)
 }

@@ -33,7 +33,7 @@ fn missing_exercises(project: &Project, course: &Course) -> Vec<Problem> {
             Some(Problem::new("src/SUMMARY.md", format!("lists no lesson with exercise {number}")))
         }
         Some(exercise) => exercise.program(project).is_none().then(|| {
-            let what = format!("its program code/examples/ex{number:02}_….rs is missing");
+            let what = format!("its program code/examples/ex{number:02}_…/command.rs is missing");
             Problem::at(&format!("src/{}", exercise.page), exercise.line, what)
         }),
     };

@@ -13,7 +13,8 @@ const EXERCISES: &str = include_str!("../../../examples/program/exercises.rs");
 const DESIGNS: &str = include_str!("../../../tests/designs.rs");
 
 /// Returns the name and the main file of each example, sorted by name. As for cargo, an example is
-/// a file `NAME.rs` or a folder `NAME` with a `main.rs`.
+/// a file `NAME.rs` or a folder `NAME` with a `main.rs`. In the folder of one of the course's exercises, it is
+/// `command.rs`, as Cargo.toml says.
 pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
     let folders = [project.code(), project.root().join(owner::FOLDER)];
     let entries =
@@ -22,6 +23,7 @@ pub fn all(project: &Project) -> Vec<(String, PathBuf)> {
         let name = entry.file_name().into_string().ok().filter(|name| !name.starts_with('.'))?;
         let (name, file) = match name.strip_suffix(".rs") {
             Some(stem) => (stem.to_owned(), entry.path()),
+            None if is_of_the_course(&name) => (name, entry.path().join("command.rs")),
             None => (name, entry.path().join("main.rs")),
         };
         file.is_file().then_some((name, file))

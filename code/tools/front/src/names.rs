@@ -58,6 +58,7 @@ pub(crate) fn mistake_in(command: &str, arguments: &[OsString]) -> Option<(Strin
     let ids = || RUNS.iter().flat_map(|run| run.ids).copied();
     let (names, status) = match command {
         "test" | "bless" => (topics(&project), 1),
+        "new" if typed.parse::<u32>().is_ok() => return None,
         "new" | "solution" => (templates(&project), 1),
         "run" if !ids().any(|id| id.eq_ignore_ascii_case(typed)) => (Names::new("run", ids()), 2),
         "exercise" if typed != "list" => (mutants(&project), 2),

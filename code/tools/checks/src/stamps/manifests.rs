@@ -20,6 +20,10 @@ impl Packages<'_> {
     /// Removes all from a manifest that cannot change the module.
     pub(super) fn trim(&self, manifest: &mut Table) {
         manifest.retain(|key, _| !UNUSED.contains(&key));
+        // The examples beside the workspace are the exercises.
+        if manifest.contains_key("workspace") {
+            manifest.remove("example");
+        }
         if let Some(Value::Table(profiles)) = manifest.get_mut("profile") {
             profiles.retain(|name, _| !OTHER_PROFILES.contains(&name));
         }

@@ -1,13 +1,11 @@
 //! The generated blocks that only README has, because they refer to files in `code/`.
 
 use std::fmt::Write as _;
-use std::path::PathBuf;
+use std::path::Path;
 
 use front::course::{ALGORITHMS, Course, EXERCISES_OF_THE_COURSE, Exercise, Section};
 use front::project::Project;
-use notes::page::Page;
 use pages::steps::tables::{cell, link};
-use snippets::editable::{Program, editors};
 
 /// The output of `cargo book exercise 4`. A test compares this file with the program's.
 const OUTPUT: &str = "code/tests/golden/ex04.txt";
@@ -25,7 +23,7 @@ pub(super) fn block(name: &str, project: &Project, course: &Course) -> Option<St
     }
 }
 
-/// Returns the index of the course's exercises, with their explanations and programs.
+/// Returns the index of the course's exercises, with their explanations and folders.
 fn programs(project: &Project, course: &Course) -> String {
     let mut table = String::from(
         "| No. | Chapter | Topic | Explanation | Code |\n| --: | --: | --- | --- | --- |\n",
@@ -36,36 +34,15 @@ fn programs(project: &Project, course: &Course) -> String {
         let chapter = chapter.map_or_default(|it| it.number.to_string());
         let section = format!("section {}", course.section_of(page).map_or("", Section::label));
         let explanation = link(&section, "src/", page, &format!("exercise-{number}"));
-        let code = answer(project, exercise).or_else(|| exercise.program(project)).map_or_else(
-            String::new,
-            |path| {
-                format!(
-                    "[{}]({})",
-                    path.file_name().unwrap_or_default().display(),
-                    project.name_of(&path)
-                )
-            },
-        );
+        let program = exercise.program(project);
+        let code = program.as_deref().and_then(Path::parent).map_or_default(|folder| {
+            let name = folder.file_name().unwrap_or_default().display();
+            format!("[{name}]({})", project.name_of(folder))
+        });
         let _ =
             writeln!(table, "| {number} | {chapter} | {} | {explanation} | {code} |", cell(title));
     }
     table
-}
-
-/// Returns the file that answers an exercise: its program in `examples/answers`, or else the algorithm that the reader is
-/// asked to write.
-fn answer(project: &Project, exercise: &Exercise) -> Option<PathBuf> {
-    let program =
-        project.code().join("examples/answers").join(exercise.program(project)?.file_name()?);
-    if program.is_file() {
-        return Some(program);
-    }
-    let page = Page::read(project, &project.src().join(&exercise.page)).ok()?.document();
-    let later =
-        editors(&page).into_iter().filter(|it| page.line_at(it.bytes.start) > exercise.line);
-    let editor = later.filter_map(|it| it.editor.ok()).find(|it| it.starter.is_some())?;
-    let program = Program::read(project, &editor.main, None, &|_| ()).ok()?;
-    Some(project.root().join(&program.files.get(1)?.path))
 }
 
 /// Returns the summary of the run and its guarantees, as a block of code.
@@ -97,7 +74,7 @@ mod tests {
                 ("README.md", readme),
                 ("src/SUMMARY.md", &summary),
                 (lesson, "### Exercise 4: Order\n"),
-                ("code/examples/ex04_link.rs", "fn main() {}"),
+                ("code/examples/ex04_link/main.rs", "fn main() {}"),
                 (OUTPUT, "Title\n\nA to B  alfa\n\nholds\n\nConclusion\n"),
                 change,
             ]);
@@ -111,7 +88,7 @@ mod tests {
             (("src/SUMMARY.md", &*format!("- [First]()\n{summary}")), 0),
             ((OUTPUT, "A to B  bravo\n\nholds\n"), 1),
             ((lesson, "### Exercise 4: FIFO\n"), 1),
-            (("code/examples/ex04_fifo.rs", "fn main() {}"), 1),
+            (("code/examples/ex04_fifo/main.rs", "fn main() {}"), 1),
         ] {
             assert_eq!(compared(&readme, change).outdated.len(), problems, "{change:?}");
         }

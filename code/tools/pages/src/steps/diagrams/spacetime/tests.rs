@@ -322,18 +322,20 @@ fn the_diagrams_of_exercises_10_and_12_agree_with_their_programs() {
     let lesson = "ch04-broadcast/4.1-logical-time.md";
     for number in [10, 12] {
         let (blocks, printed) = exercise(lesson, number);
-        // Such as `3 ms  B  receive m1  2`.
-        let rows = printed.lines().filter_map(|line| line.split_once(" ms "));
-        let rows: Vec<Vec<&str>> = rows.map(|(_, row)| row.split_whitespace().collect()).collect();
+        // Such as `B  receive m1   2`.
+        let rows = printed.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+        let mut rows: Vec<_> =
+            rows.filter(|row| matches!(row[..], [_, "send" | "receive", _, _])).collect();
         assert_eq!(rows.len(), 18);
+        let start = |row: &[&str]| format!("{} {}s {} ", row[0], row[1], row[2]);
+        // The program lists the events node by node, and a diagram lists them by time.
+        let by_time = words(&blocks[0]);
+        rows.sort_by_key(|row| by_time.iter().position(|it| it.starts_with(&start(row))));
         for block in &blocks {
             let said = words(block);
             assert_eq!(said.len(), rows.len());
             for (sentence, row) in said.iter().zip(&rows) {
-                assert!(
-                    sentence.starts_with(&format!("{} {}s {} ", row[0], row[1], row[2])),
-                    "{sentence}"
-                );
+                assert!(sentence.starts_with(&start(row)), "{sentence}");
             }
         }
         let stamps = |block: &String| drawn_texts(&figure("d", block).unwrap().svg, "run-told");
