@@ -1,11 +1,11 @@
 // Exercise 4: a FIFO link numbers its messages, and buffers those that arrive early.
 // The algorithm is in code/src/algorithms/link/fifo.rs.
 
-use distsys::layer::Layer;
 use distsys::layer::names::{A, B};
+use distsys::layer::{Layer, Service};
 use distsys::link::Retransmit;
 use distsys::link::fifo::Fifo;
-use distsys::service::{Deliver, SendTo, Service};
+use distsys::service::{Deliver, SendTo};
 use distsys::sim::{Network, Node, World};
 
 const WORDS: [&str; 5] = ["alfa", "bravo", "charlie", "delta", "echo"];

@@ -4,9 +4,9 @@
 use distsys::broadcast::lamport_order::LamportOrder;
 use distsys::broadcast::{Eager, Fifo};
 use distsys::layer::names::{A, B, C};
-use distsys::layer::{Layer, NodeId};
+use distsys::layer::{Layer, NodeId, Service};
 use distsys::link::Retransmit;
-use distsys::service::{Broadcast, Deliver, Service};
+use distsys::service::{Broadcast, Deliver};
 use distsys::sim::{Network, Node, World};
 
 type Msg = &'static str;

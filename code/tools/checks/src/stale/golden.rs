@@ -68,13 +68,9 @@ impl Writer {
                     own.into_iter().filter(|file| writing.is_in_file(file)).collect()
                 };
                 // The tests of the topics start the programs of the exercises.
-                sources.extend(
-                    topics
-                        .contains(&name)
-                        .then(|| files_of_crate(&project.code().join("examples/Cargo.toml")))
-                        .into_iter()
-                        .flatten(),
-                );
+                if topics.contains(&name) {
+                    sources.extend(files_of_exercises(project));
+                }
                 for place in places {
                     let module =
                         if place == root { String::new() } else { module_at(&folder, &place) };
@@ -209,6 +205,15 @@ fn files_of_libraries(packages: &[Value], tested: &Value) -> BTreeSet<PathBuf> {
         }
     }
     files
+}
+
+/// Returns the Rust files of the exercises' folders, and of the program that has all their commands.
+fn files_of_exercises(project: &Project) -> Vec<PathBuf> {
+    let mut commands = front::examples::all(project);
+    commands.retain(|(name, _)| front::examples::is_of_the_course(name));
+    let roots = commands.into_iter().map(|(_, file)| file);
+    let roots = roots.chain([project.code().join("examples/Cargo.toml")]);
+    roots.flat_map(|root| files_of_crate(&root)).collect()
 }
 
 /// Returns the Rust files beside and below the root of a crate, apart from those of other crates.
