@@ -43,7 +43,7 @@ fn every_exercise_prints_at_most_80_lines_and_its_conclusion_last() {
 #[test]
 fn the_options_that_the_pages_suggest_keep_the_output_short() {
     for (program, options) in [
-        ("ex01", &["--loss", "10"][..]),
+        ("ex01", &["--loss", "30"][..]),
         ("ex04", &["--loss", "60"]),
         ("ex04", &["--nodes", "3", "--scene", "2"]),
         ("ex04", &["--faults", "loss=30% partitions=1 pauses=1", "--seed", "7"]),

@@ -15,9 +15,24 @@ pub(crate) fn main() -> ExitCode {
     };
     println!("Lamport timestamps\n");
     answer::main();
-    notebook::conclude(
-        "Whenever a -> b, the timestamp of a is less than that of b. The converse is false, because concurrent events \
-         can have different timestamps too.",
-    );
-    Practice::of(&Lamport::new()).draw(file)
+    let run = Practice::of(&Lamport::new());
+    if notebook::full() {
+        println!();
+        run.print(u64::to_string);
+    }
+    notebook::conclude(&conclusion(&run));
+    run.draw(file)
+}
+
+/// States the rule that the answer asserts, with a counterexample to its converse.
+fn conclusion(run: &Practice<u64>) -> String {
+    let is_less = |a: usize, b: usize| run.stamps.times[a] < run.stamps.times[b];
+    let rule = "Whenever a -> b, the timestamp of a is less than that of b.";
+    match run.pairs().find(|&(a, b)| is_less(a, b) && !run.before.holds(a, b)) {
+        Some((a, b)) => format!(
+            "{rule} The converse is false: \"{}\" has a smaller timestamp than \"{}\", but the two events are concurrent.",
+            run.names[a], run.names[b]
+        ),
+        None => rule.to_string(),
+    }
 }

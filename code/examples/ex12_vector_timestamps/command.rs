@@ -4,7 +4,7 @@
 #[path = "main.rs"]
 mod answer;
 
-use distsys::clock::Vector;
+use distsys::clock::{Vector, VectorTime};
 use notebook::stamps::Practice;
 use std::process::ExitCode;
 
@@ -15,8 +15,13 @@ pub(crate) fn main() -> ExitCode {
     };
     println!("Vector timestamps, with entries for A, B, C and D\n");
     answer::main();
+    let run = Practice::of(&Vector::new(4));
+    if notebook::full() {
+        println!();
+        run.print(VectorTime::to_string);
+    }
     notebook::conclude(
         "For all events a and b of this run, the vector of a is less than that of b if and only if a -> b.",
     );
-    Practice::of(&Vector::new(4)).draw(file)
+    run.draw(file)
 }

@@ -1,4 +1,4 @@
-//! Shared by the programs of exercises 10, 12 and 13: their run, its picture, their options.
+//! Shared by the programs of exercises 10, 12 and 13: their run, its table, their options.
 
 use distsys::clock::logical::Timestamps;
 use distsys::draw::svg;
@@ -51,6 +51,7 @@ pub struct Practice<T> {
     pub stamps: Stamps<T>,
     /// The happens-before relation of the events.
     pub before: Relation,
+    times: Vec<u64>,
     svg: String,
 }
 
@@ -62,9 +63,11 @@ impl<T: Value> Practice<T> {
     {
         let trace = practice(clock);
         let stamps: Stamps<T> = Stamps::of(&trace);
+        let at = |&record: &u64| trace.records[record as usize].at;
         Practice {
             names: event_names(&trace),
             before: happens_before(&stamps.events),
+            times: stamps.records.iter().map(at).collect(),
             svg: svg(&practice_drawn(clock), &practice_style()),
             stamps,
         }
@@ -78,6 +81,29 @@ impl<T: Value> Practice<T> {
     /// The event of this name.
     pub fn event(&self, name: &str) -> Option<usize> {
         self.names.iter().position(|other| other == name)
+    }
+
+    /// Returns every ordered pair of two different events.
+    pub fn pairs(&self) -> impl Iterator<Item = (usize, usize)> {
+        let n = self.names.len();
+        (0..n).flat_map(move |a| (0..n).filter(move |&b| a != b).map(move |b| (a, b)))
+    }
+
+    /// The events in the order of time, with their timestamps.
+    pub fn print(&self, show: impl Fn(&T) -> String) {
+        println!("  time     node  event       timestamp");
+        for (event, time) in self.stamps.stamped() {
+            let at = self.times[event] / 1_000_000;
+            let (node, name) = (self.stamps.events[event].node, &self.names[event]);
+            println!("  {at:>2} ms    {node}     {name:<10}  {}", show(time));
+        }
+        println!("\n  message  sent with   received with");
+        for message in 1..=9 {
+            let of = |what: &str| {
+                self.time(&format!("{what} m{message}")).map_or_else(String::new, &show)
+            };
+            println!("  m{message}       {:<10}  {}", of("send"), of("receive"));
+        }
     }
 
     /// Draws the run, if that is wanted.
