@@ -31,7 +31,7 @@ fn exercise(options: &Options) -> Result<ExitCode, String> {
     println!("The messages in the stream of bytes: {}", answer::through_a_stream().join(", "));
     let network = Network { loss: Rate::percent(options.loss.unwrap_or(0)), ..Network::calm() };
     println!("\nMatching by order:");
-    let by_order = answer::first_response(Matching::ByOrder, network.clone(), options.seed());
+    let by_order = answer::first_response(Matching::ByOrder, network, options.seed());
     println!("\nMatching by request ID:");
     let by_id = answer::first_response(Matching::ByNumber, network, options.seed());
     notebook::conclude(&format!(
