@@ -143,7 +143,8 @@ fn uncompilable(project: &Project, mut snippets: Vec<Snippet>) -> Result<Vec<Pro
     for problem in &mut problems {
         let error = problem.what.lines().map(str::trim).find(|line| line.starts_with("error"));
         problem.what = format!(
-            "this Rust does not compile ({}): if it is only a fragment, mark it as `rust,ignore`",
+            "this Rust does not compile ({}): mark it as `rust,continue` if it needs the block before it, or as \
+             `rust,ignore` if it is only a fragment, as `--mark-fragments` does for all",
             error.unwrap_or("error")
         );
     }
