@@ -68,7 +68,7 @@ pub fn check(project: &Project, pages: &[Page]) -> Result<(usize, Vec<Problem>)>
                     if linked_folder::file_for(&vault, page.below_src(), &link.target)?
                         .is_some() =>
                 {
-                    passed += 1
+                    passed += 1;
                 }
                 Ok(()) => passed += 1,
                 Err(what) => problems.push(text.problem(link.bytes.start, &what)),

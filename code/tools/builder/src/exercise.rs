@@ -1,6 +1,7 @@
 //! `cargo book new NUMBER`: copies the answer to one of the course's exercises into a project that runs by itself.
 
-use crate::folders::{absolute, quoted};
+use crate::folders::quoted;
+use crate::new::free_folder;
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::course::EXERCISES_OF_THE_COURSE;
 use front::examples;
@@ -30,12 +31,8 @@ pub(crate) fn run(number: u32, mut arguments: Parser) -> Result<()> {
     let original = folder_of(&project, number)?;
     let folder = folder
         .with_context(|| format!("where to? As in `cargo book new {number} ../ex{number}`"))?;
-    let folder = absolute(&folder)?;
+    let folder = free_folder(&project, &folder)?;
     let name = folder.display();
-    ensure!(
-        fs::read_dir(&folder).map_or(!folder.exists(), |entries| entries.count() == 0),
-        "there is something in {name} already, and nothing is overwritten: choose a new folder"
-    );
     let source = match git {
         Some(url) => ("git", url),
         None => ("path", path_of_library(&project, &folder)?),

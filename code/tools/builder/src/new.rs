@@ -56,7 +56,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
 
 /// Returns the absolute path of a new project's folder. Fails if the folder is not empty, or is
 /// inside the notebook but outside the log.
-fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
+pub(crate) fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
     let folder = absolute(folder)?;
     let name = folder.display();
     let is_allowed = log::contains(project, &folder) || folder.starts_with(project.target());
