@@ -265,6 +265,8 @@
                 this.status.textContent = "";
             });
             input.addEventListener("keydown", (event) => {
+                // Otherwise mdBook 0.5.2 would turn the page at an arrow key.
+                event.stopPropagation();
                 if (event.key === "Escape") this.explain(-1);
                 if (event.key === "Enter" && !event.isComposing) this.enter(at);
             });

@@ -7,13 +7,16 @@ import { sweep } from "./sweeps.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 
 const LESSON = "ch04-broadcast/4.1-logical-time";
+/** The sends and receives in the diagram's order, which the keyboard follows. The program lists them node by node. */
+const IN_TIME = "s1 r1 s2 s3 r2 s4 r3 s5 r4 r5 s6 r6 s7 r7 s8 r8 s9 r9".split(" ");
 
 /** Returns the events and timestamps that an exercise's program prints; it runs the library's clocks. @param {number} number */
 function solution(number) {
     const printed = readFileSync(new URL(`../golden/ex${number}.txt`, import.meta.url), "utf8");
-    const rows = [...printed.matchAll(/ ms +(\w) +(send|receive) (m\d) +(\S+)/g)];
+    const rows = [...printed.matchAll(/^(\w) +(send|receive) (m\d) +(\S+)$/gm)];
     assert.equal(rows.length, 18);
-    return rows.map(([, node, verb, message, time]) => ({ event: `${node} ${verb}s ${message}`, time }));
+    const place = (/** @type {string[]} */ [, , verb, message]) => IN_TIME.indexOf(`${verb[0]}${message[1]}`);
+    return rows.sort((one, other) => place(one) - place(other)).map(([, node, verb, message, time]) => ({ event: `${node} ${verb}s ${message}`, time }));
 }
 
 /** A reader who works on the diagram of one exercise. */
