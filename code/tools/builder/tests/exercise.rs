@@ -54,7 +54,7 @@ fn a_mistake_is_named_and_nothing_is_written() {
     fs::write(folder.path().join("README.md"), "mine").unwrap();
     for (number, target, message) in [
         (10, folder.path().to_owned(), "nothing is overwritten"),
-        (10, folder.path().join("README.md"), "nothing is overwritten"),
+        (10, folder.path().join("README.md"), "is not a folder"),
         (23, folder.path().join("new"), "there is no exercise 23"),
         (10, shell::package_folder().join("mine"), "is inside the notebook"),
     ] {

@@ -40,7 +40,7 @@ fn a_doubtful_row_says_why_and_is_counted_once() {
 
 #[test]
 fn one_failed_step_and_the_untouched_handout_raise_no_doubt() {
-    let handout = include_bytes!("first-handout.rs.txt");
+    let handout = include_bytes!("released-handout.rs.txt");
     for (code, steps) in [(GOOD, "ppppp"), (GOOD, "ppfpu"), (handout, "fffff")] {
         let (table, closing) = shown(&[("lib.rs", code)], steps);
         assert!(!table.contains("slip") && closing.is_empty(), "{table}{closing}");

@@ -180,7 +180,7 @@ fn an_untouched_handout_gives_way_to_a_solution() {
     let files: &Files = &[
         ("a/main.py", python.as_bytes()),
         ("a/mine.py", GOOD),
-        ("b/lib.rs", include_bytes!("first-handout.rs.txt")),
+        ("b/lib.rs", include_bytes!("released-handout.rs.txt")),
         ("b/main.py", GOOD),
         ("c/lib.rs", rust.as_bytes()),
         ("d/main.py", python.as_bytes()),
