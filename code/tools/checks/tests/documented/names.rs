@@ -25,13 +25,15 @@ fn names_in(code: &str) -> Vec<String> {
     let mut names = Vec::new();
     for word in words(code) {
         let field = format!(".{word}");
-        let is_member = word == code || code.contains(&field);
+        let is_member = code.contains(&field);
         let is_called = code.contains(&format!("{word}("));
         let is_in_path = code.contains(&format!("::{word}")) || code.contains(&format!("{word}::"));
         if is_member || is_called || is_in_path || word.starts_with(char::is_uppercase) {
             names.push(word.to_owned());
         }
         names.extend(is_member.then_some(field));
+        // A word by itself may mean an item or a field.
+        names.extend((word == code).then(|| format!("`{word}`")));
     }
     names
 }
@@ -57,7 +59,7 @@ fn shown_in(file: &Path) -> Vec<String> {
 
 /// Returns the names of the items and fields that are marked `pub`. With `only_visible`, hidden and deprecated ones are left out.
 fn public_names(notebook: &Project, only_visible: bool) -> BTreeSet<String> {
-    let mut names = BTreeSet::new();
+    let mut names = BTreeSet::<String>::new();
     let folders = LIBRARIES.map(|folder| notebook.code().join(folder));
     for file in folders.iter().flat_map(|folder| files_below(folder, "rs").unwrap()) {
         let mut is_hidden = false;
@@ -70,7 +72,8 @@ fn public_names(notebook: &Project, only_visible: bool) -> BTreeSet<String> {
             is_hidden = false;
         }
     }
-    names
+    let alone = names.iter().map(|name| format!("`{}`", name.trim_start_matches('.')));
+    &names | &alone.collect()
 }
 
 /// Returns the name that a line makes public, and that of a field as `.name`.
