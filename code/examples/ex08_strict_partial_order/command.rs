@@ -1,8 +1,10 @@
 //! The command `cargo book exercise 8`: happens-before is a strict partial order.
-//! The answer that the page shows is `main.rs`.
 //!
-//! The proof is on the page. Here it is tried: all drawings of a few events are made, those in which
-//! a message arrives before it is sent among them, and it is counted where the claims hold.
+//! It prints the answer, which looks at two executions, and then tries the page's proof on all
+//! drawings of a few events. In some of these, a message arrives before it is sent.
+
+#[path = "main.rs"]
+mod answer;
 
 use distsys::spec::causality::{Relation, directly_before};
 use notebook::scope::{Claims, Scope, plain};
@@ -13,6 +15,8 @@ pub(crate) fn main() -> ExitCode {
         Ok(scope) => scope,
         Err(status) => return status,
     };
+    answer::main();
+    println!();
     let all = scope.drawings();
 
     println!("In the possible drawings, as proved:");

@@ -40,7 +40,7 @@ fn show(title: &str, events: &[Event]) {
     assert_eq!(before.is_asymmetric(), is_possible, "only time travel should give a → b → a");
 }
 
-fn main() {
+pub(crate) fn main() {
     show("The first execution", FIRST);
     show("The second execution", SECOND);
 }

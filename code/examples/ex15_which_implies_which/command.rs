@@ -1,16 +1,18 @@
 //! The command `cargo book exercise 15`: which broadcast implies which.
-//! The answer that the page shows is `main.rs`.
 //!
-//! Goes through all small executions, and asks of each which services allow it. Where one service
-//! allows what another forbids, the smallest such execution is drawn.
+//! It asks the answer's functions which services allow each small execution. Where one service
+//! allows what another forbids, it draws the smallest such execution.
+
+#[expect(dead_code, reason = "the answer has its own `main`")]
+#[path = "main.rs"]
+mod answer;
 
 use distsys::draw::label::{label, message};
 use distsys::draw::{Style, svg, terminal};
 use distsys::node::NodeId;
 use distsys::service::hierarchy;
 use distsys::sim::{Text, Trace, What};
-use distsys::spec::broadcast_executions::{Execution, Which, each};
-use distsys::spec::broadcast_services::allowing;
+use distsys::spec::broadcast_executions::{Execution, NodeStep, Which, each};
 use distsys::spec::{causal_broadcast, fifo_broadcast, total_order};
 use lexopt::{Arg, ValueExt};
 use notebook::full;
@@ -146,7 +148,7 @@ fn look_through(options: &Options) -> (Apart, u64) {
             let mut number = 0;
             each(nodes, messages, which, |execution| {
                 number += 1;
-                let allowing = allowing(&execution.trace());
+                let allowing = allowing(execution);
                 for &one in &allowing {
                     for other in SERVICES.iter().filter(|other| !allowing.contains(other)) {
                         if let Some((count, first)) = apart.get_mut(&(one, *other)) {
@@ -168,6 +170,28 @@ fn look_through(options: &Options) -> (Apart, u64) {
         }
     }
     (apart, looked_at)
+}
+
+/// Returns the services that allow an execution without a crash.
+fn allowing(execution: &Execution) -> Vec<&'static str> {
+    let convert = |step: &NodeStep| match *step {
+        NodeStep::Broadcast(message) => answer::Step::Broadcast(message),
+        NodeStep::Deliver(message) => answer::Step::Deliver(message),
+    };
+    let run: Vec<Vec<_>> =
+        execution.nodes.iter().map(|steps| steps.iter().map(convert).collect()).collect();
+    let deliveries = run.iter().flatten().filter(|step| matches!(step, answer::Step::Deliver(_)));
+    if deliveries.count() < run.len() * execution.senders.len() {
+        return vec!["BestEffortBroadcast"];
+    }
+    let orders = [
+        ("FifoBroadcast", answer::fifo(&run)),
+        ("CausalBroadcast", answer::causal(&run)),
+        ("TotalOrderBroadcast", answer::total(&run)),
+        ("FifoTotalOrderBroadcast", answer::fifo_total(&run)),
+    ];
+    let kept = orders.into_iter().filter(|(_, holds)| *holds).map(|(service, _)| service);
+    ["BestEffortBroadcast", "ReliableBroadcast"].into_iter().chain(kept).collect()
 }
 
 fn name(service: &str) -> &'static str {

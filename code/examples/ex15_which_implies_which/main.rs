@@ -7,13 +7,13 @@ const NODES: usize = 2;
 const MESSAGES: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Step {
+pub(crate) enum Step {
     Broadcast(usize),
     Deliver(usize),
 }
 
 /// The steps of each node, in order.
-type Run = [Vec<Step>; NODES];
+type Run = Vec<Vec<Step>>;
 
 /// The name of an order, and the function that checks whether a run has it.
 type Order = (&'static str, fn(&Run) -> bool);
@@ -28,36 +28,41 @@ const CAUSAL: Order = ("causal", causal);
 const TOTAL: Order = ("totally ordered", total);
 const FIFO_TOTAL: Order = ("FIFO-total", fifo_total);
 
+/// Returns the number of messages that have been broadcast.
+fn sent(run: &Run) -> usize {
+    run.iter().flatten().filter(|step| matches!(step, Broadcast(_))).count()
+}
+
 /// Whether all nodes deliver m1 before m2 if a node takes `first(m1)` before `then(m2)`.
 fn respects(run: &Run, first: fn(usize) -> Step, then: fn(usize) -> Step) -> bool {
     let precedes = |steps: &[Step], a, b| steps.iter().skip_while(|&&s| s != a).any(|&s| s == b);
-    let mut pairs = (0..MESSAGES).flat_map(|m1| (0..MESSAGES).map(move |m2| (m1, m2)));
+    let mut pairs = (0..sent(run)).flat_map(|m1| (0..sent(run)).map(move |m2| (m1, m2)));
     pairs.all(|(m1, m2)| {
         let applies = m1 != m2 && run.iter().any(|steps| precedes(steps, first(m1), then(m2)));
         !applies || run.iter().all(|steps| precedes(steps, Deliver(m1), Deliver(m2)))
     })
 }
 
-fn fifo(run: &Run) -> bool {
+pub(crate) fn fifo(run: &Run) -> bool {
     respects(run, Broadcast, Broadcast)
 }
 
 /// Checks rules 1 and 2. Rule 3 follows, because every node delivers every message.
-fn causal(run: &Run) -> bool {
+pub(crate) fn causal(run: &Run) -> bool {
     fifo(run) && respects(run, Deliver, Broadcast)
 }
 
-fn total(run: &Run) -> bool {
+pub(crate) fn total(run: &Run) -> bool {
     respects(run, Deliver, Deliver)
 }
 
-fn fifo_total(run: &Run) -> bool {
+pub(crate) fn fifo_total(run: &Run) -> bool {
     fifo(run) && total(run)
 }
 
 /// Returns every way to extend a run by one step.
 fn successors(run: &Run) -> Vec<Run> {
-    let sent = run.iter().flatten().filter(|step| matches!(step, Broadcast(_))).count();
+    let sent = sent(run);
     let mut longer = Vec::new();
     for (node, steps) in run.iter().enumerate() {
         let deliveries = (0..sent).map(Deliver).filter(|step| !steps.contains(step));
@@ -72,7 +77,7 @@ fn successors(run: &Run) -> Vec<Run> {
 
 fn main() {
     // In a complete run, each message is broadcast once and delivered by every node.
-    let mut runs = BTreeSet::from([Run::default()]);
+    let mut runs = BTreeSet::from([vec![Vec::new(); NODES]]);
     for _ in 0..MESSAGES * (1 + NODES) {
         runs = runs.iter().flat_map(successors).collect();
     }

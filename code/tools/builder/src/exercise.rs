@@ -101,7 +101,7 @@ fn files_of(project: &Project, original: &Path, source: (&str, String)) -> Resul
     let manifest = format!(
         "[package]\nname = \"{name}\"\nedition = \"2024\"\n\n[dependencies]\n{dependencies}\n\
          # Debug information would make the first build slower.\n[profile.dev.package.\"*\"]\ndebug = false\n\n\
-         # This project stands alone, wherever it lies.\n[workspace]\n"
+         # This project is no member of a workspace around it.\n[workspace]\n"
     );
     // Only the title and the question, because the links of the other paragraphs would lead nowhere.
     let readme = read(&original.join("README.md"))?;

@@ -2,12 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use front::course::{UNTITLED, item_in};
+use front::course::{OWN_PAGES_END, UNTITLED, item_in};
 
 use super::tree::Node;
-
-/// The heading above which an owner's chapters go, because updates of the course change nothing there.
-const PLACE: &str = "# Study and reference";
 
 /// A line of the file, with its line break.
 struct Line {
@@ -32,7 +29,7 @@ pub(super) fn with(old: &str, root: &Node) -> String {
         summary.complete(root);
     } else {
         let last_item = summary.lines.iter().rposition(|line| line.item.is_some());
-        let heading = summary.lines.iter().position(|line| line.text.trim_end() == PLACE);
+        let heading = summary.lines.iter().position(|line| line.text.trim_end() == OWN_PAGES_END);
         let at = heading.or(last_item.map(|at| at + 1)).unwrap_or(before);
         let end = summary.insert(at, root, "");
         if end > at && heading.is_some() {

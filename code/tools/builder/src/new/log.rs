@@ -1,12 +1,9 @@
 //! Projects in the owner's log. Such a project lies below `src/`, and its README is its page.
 
 use anyhow::{Context, Result};
-use front::course::item_in;
+use front::course::{OWN_PAGES_END, is_of_the_course, item_in};
 use front::project::Project;
 use std::path::Path;
-
-/// The heading of SUMMARY.md above which an owner's pages go, because updates of the course change nothing there.
-const PLACE: &str = "# Study and reference";
 
 /// Returns whether a folder, whose path is absolute, is in the log.
 pub(crate) fn contains(project: &Project, folder: &Path) -> bool {
@@ -49,12 +46,36 @@ fn with_page(summary: &str, title: &str, page: &str) -> String {
     }
     let target = if page.contains([' ', '(', ')']) { format!("<{page}>") } else { page.into() };
     let item = format!("- [{title}]({target})");
-    let heading = lines.iter().position(|line| line.trim_end() == PLACE);
-    let after_items = lines.iter().rposition(|line| item_in(line).is_some()).map(|at| at + 1);
-    let at = heading.or(after_items).unwrap_or(lines.len());
-    lines.splice(at..at, [&*item, ""]);
+    let nested;
+    if let Some((at, indentation)) = place_among_neighbours(&lines, page) {
+        nested = indentation + &item;
+        lines.insert(at, &nested);
+    } else {
+        let heading = lines.iter().position(|line| line.trim_end() == OWN_PAGES_END);
+        let after_items = lines.iter().rposition(|line| item_in(line).is_some()).map(|at| at + 1);
+        let at = heading.or(after_items).unwrap_or(lines.len());
+        lines.splice(at..at, [&*item, ""]);
+    }
     let line_break = if summary.contains("\r\n") { "\r\n" } else { "\n" };
     lines.join(line_break) + line_break
+}
+
+/// Returns the line and the indentation that put a page after the owner's other pages in the
+/// nearest folder that has any.
+fn place_among_neighbours(lines: &[&str], page: &str) -> Option<(usize, String)> {
+    let listed = lines.iter().enumerate().filter_map(|(at, line)| Some((at, item_in(line)??)));
+    let own: Vec<_> =
+        listed.filter(|(_, page)| !is_of_the_course(&format!("src/{page}"))).collect();
+    let mut folders = Path::new(page).ancestors().take_while(|folder| *folder != Path::new(""));
+    folders.find_map(|folder| {
+        let mut inside = own.iter().filter(|(_, page)| Path::new(page).starts_with(folder));
+        let (first, first_page) = inside.next()?;
+        let last = inside.next_back().map_or(first, |(at, _)| at);
+        let line = lines[*first];
+        let indentation = &line[..line.len() - line.trim_start().len()];
+        let is_parent = Path::new(first_page) == folder.join("README.md");
+        Some((last + 1, format!("{indentation}{}", if is_parent { "  " } else { "" })))
+    })
 }
 
 #[cfg(test)]
@@ -70,17 +91,25 @@ mod tests {
     }
 
     #[test]
+    fn a_project_in_a_listed_log_is_listed_inside_it() {
+        let log = "- [Log](log/README.md)\n  - [One](log/1/README.md)\n";
+        let listed = with_page(&format!("{log}- [B](b.md)\n"), "Raft", "log/raft/README.md");
+        assert_eq!(listed, format!("{log}  - [Raft](log/raft/README.md)\n- [B](b.md)\n"));
+    }
+
+    #[test]
     fn a_project_s_readme_becomes_a_listed_page_with_its_grade() {
         let root = tempfile::tempdir().unwrap();
         let project = Project::at(root.path());
         let (folder, summary) = (project.src().join("my raft"), project.src().join("SUMMARY.md"));
         fs::create_dir_all(&folder).unwrap();
-        fs::write(&summary, format!("- [A](a.md)\r\n\r\n{PLACE}\r\n")).unwrap();
+        fs::write(&summary, format!("- [A](a.md)\r\n\r\n{OWN_PAGES_END}\r\n")).unwrap();
         for _ in 0..2 {
             fs::write(folder.join("README.md"), "# Raft\n\nTask\n\nMore\n").unwrap();
             add(&project, &folder, "Raft").unwrap();
         }
-        let listed = format!("- [A](a.md)\r\n\r\n- [Raft](<my raft/README.md>)\r\n\r\n{PLACE}\r\n");
+        let listed =
+            format!("- [A](a.md)\r\n\r\n- [Raft](<my raft/README.md>)\r\n\r\n{OWN_PAGES_END}\r\n");
         assert_eq!(fs::read_to_string(summary).unwrap(), listed);
         let page = fs::read_to_string(folder.join("README.md")).unwrap();
         assert_eq!(page, "# Raft\n\n{{#run .}}\n\nTask\n\nMore\n");

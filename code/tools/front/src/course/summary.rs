@@ -119,6 +119,9 @@ pub fn listed_pages(project: &Project) -> Result<Vec<String>, String> {
     Ok(read(project)?.iter().flat_map(Entry::all).filter_map(|it| it.page.clone()).collect())
 }
 
+/// The heading above which an owner's pages go, because updates of the course change nothing there.
+pub const OWN_PAGES_END: &str = "# Study and reference";
+
 /// Returns the page of a line that is an item of a list. An item such as `- [Consensus]()` has none.
 pub fn item_in(line: &str) -> Option<Option<String>> {
     link(list_item(line)?.trim_start()).map(|entry| entry.page)

@@ -113,6 +113,13 @@ impl Exercises<'_> {
                 list[at].runs.push(program.into());
             }
         }
+        // A library with tests is an exercise too, although it has no program.
+        for (page, tests) in self.suites().programs() {
+            let at = self.place_for(&mut list, page, Some(tests));
+            if list[at].runs.is_empty() {
+                list[at].runs.push(Run::of_tests(tests.clone()));
+            }
+        }
         self.add_examples(&mut list);
         list.sort_by_key(|own| own.number.unwrap_or(u32::MAX));
         give_names(&mut list);

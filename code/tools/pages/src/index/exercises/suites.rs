@@ -42,7 +42,7 @@ impl Suites {
 }
 
 impl Exercises<'_> {
-    fn suites(&self) -> Suites {
+    pub(super) fn suites(&self) -> Suites {
         let mut pages: BTreeMap<_, _> =
             self.public_sources().map(|(file, page)| (file.clone(), page)).collect();
         // A package that belongs to no listed page is tested with the first one that runs it.

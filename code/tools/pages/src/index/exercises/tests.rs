@@ -362,3 +362,11 @@ fn a_build_renews_the_index_which_has_a_row_for_each_public_program() {
     std::fs::write(fixture.project().src().join("w/c.py"), "print()").unwrap();
     assert_eq!(rows(), [row("a.py"), row("b.py"), row("c.py")]);
 }
+
+#[test]
+fn a_folder_with_nothing_but_tests_is_an_exercise() {
+    let files = [("src/ex31/README.md", "# Clocks"), ("src/ex31/test_a.py", "def test_a(): pass")];
+    let list = asked(&files, |_, exercises| exercises.list());
+    assert_eq!(list.iter().map(|own| own.number).collect::<Vec<_>>(), [Some(31)]);
+    assert_eq!(list[0].runs[0].task, Task::Test);
+}
