@@ -1,12 +1,24 @@
 //! Where an edited file of the course is cut from its scenario, so that the two can be compiled apart.
 //!
-//! A project or the zoo has an expression that puts the file into the scenario, with the file's constructor as one argument.
-//! The reader's module gets that argument, and the judge of a published page gets the rest. `../judge/README.md` explains both.
-
-mod table;
+//! A [`Place`](crate::Place) has an expression that puts the file into the scenario, with the file's
+//! constructor as one argument. The reader's module gets that argument, and the judge of a published
+//! page gets the rest. `live/judge/README.md` explains both.
 
 use std::ops::Range;
-use templates::Template;
+
+/// Describes a boundary by the arguments of the constructor, the service that the layer implements,
+/// and the one that it uses, with `_` for each type of the reader's. Further fields may follow.
+macro_rules! boundary {
+    ($arguments:tt $implements:ty, over $uses:ty $(, $field:ident: $value:expr)*) => {
+        Some($crate::Boundary {
+            arguments: stringify!($arguments),
+            implements: stringify!($implements),
+            uses: stringify!($uses),
+            $($field: $value,)*
+            ..$crate::Boundary::USUAL
+        })
+    };
+}
 
 /// The names that the types of a boundary need.
 pub const IMPORTS: &str = "use distsys::{beside::Both, layer::*, service::*};";
@@ -15,44 +27,26 @@ pub const IMPORTS: &str = "use distsys::{beside::Both, layer::*, service::*};";
 const MUTANT: &str = "{mutant}";
 
 /// The types that cross between one file and the judge.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Boundary {
-    /// The file, below `code/src/algorithms`.
-    pub module: &'static str,
-    /// The scenarios in which it has these types.
-    pub scenarios: &'static [&'static str],
     /// The types of the constructor's arguments, in brackets.
-    arguments: &'static str,
-    implements: &'static str,
-    uses: &'static str,
+    pub(crate) arguments: &'static str,
+    pub(crate) implements: &'static str,
+    pub(crate) uses: &'static str,
     /// Whether the constructor returns a `Vec` with all nodes.
-    makes_all_nodes: bool,
+    pub(crate) makes_all_nodes: bool,
     /// A statement that writes what a guarantee reads from the reader's values at `a` and `b`.
-    reads: &'static str,
-}
-
-/// Returns the expression that puts a file into a scenario. A project's comes before the zoo's, because the grader relies on it.
-pub fn made_by(module: &str, scenario: &str, of_the_zoo: &'static str) -> &'static str {
-    let has_the_file = |project: &&Template| project.sources.iter().any(|it| it.ends_with(module));
-    let project = Template::of_scenario(scenario).ok().filter(has_the_file);
-    project.map_or(of_the_zoo, |project| project.made_by)
+    pub(crate) reads: &'static str,
 }
 
 impl Boundary {
-    const USUAL: Boundary = Boundary {
-        module: "",
-        scenarios: &[],
+    pub(crate) const USUAL: Boundary = Boundary {
         arguments: "()",
         implements: "",
         uses: "",
         makes_all_nodes: false,
         reads: "",
     };
-
-    /// Returns the boundary of a file in a scenario.
-    pub fn of(module: &str, scenario: &str) -> Option<&'static Boundary> {
-        table::BOUNDARIES.iter().find(|it| it.module == module && it.scenarios.contains(&scenario))
-    }
 
     /// Returns a tuple of all types that cross.
     pub fn types(&self) -> String {
@@ -130,13 +124,13 @@ fn constructor_in(made_by: &str) -> Range<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use crate::Place;
 
     #[test]
     fn each_side_gets_its_part_of_an_expression() {
         let made_by =
             "a::b::<_, {mutant}::P>({name}, C::<D, E>::f, |n, w| {mutant}::G::new(n, w), h).i()";
-        let boundary = Boundary::of("link/retransmit.rs", "reliable-link").unwrap();
+        let boundary = Place::of("link/retransmit.rs", "reliable-link").unwrap().boundary.unwrap();
         let names = "argument_0,argument_1,";
         let remote = "Remote::<ReliableLink<String>, FairLossLink<Handle>>";
         assert_eq!(

@@ -16,7 +16,8 @@ mod src {
     pub(crate) mod originals;
 }
 
-use src::mutants::{self, HARMLESS, Mutant, NAMED, TOPICS, Topic, UNSEEN};
+use catalogue::Place;
+use src::mutants::{HARMLESS, Mutant, NAMED, TOPICS, Topic, UNSEEN};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -132,7 +133,7 @@ fn is_wanted(topic: &Topic, mutant: &Mutant) -> bool {
         "replicated" | "stores" => "replication",
         "shared-data" => "crdt",
         "transactions" => "spanner",
-        name if name.starts_with("unseen") || name == "unmet" => "unseen",
+        name if name.starts_with("unseen") || name.starts_with("unmet") => "unseen",
         name => name,
     };
     let feature = feature.replace('-', "_").to_uppercase();
@@ -212,13 +213,12 @@ fn without_same_lines(mutant: &Mutant, place: Range<usize>) -> (Range<usize>, &'
 /// The expression that makes a scenario of the mutant, whose name is `name` in it: the stack of the original,
 /// with the mutant in its place.
 fn scenario(topic: &Topic, mutant: &Mutant, module: &str) -> Result<String, String> {
-    let fits = |place: &&mutants::Place| {
-        (place.module, place.scenario) == (mutant.module, mutant.scenario)
-    };
-    let place = topic.places.iter().find(fits).ok_or_else(|| {
-        format!("mutant {}: no way to put {} into {}", mutant.name, mutant.module, mutant.scenario)
+    let Mutant { name, module: file, scenario, .. } = mutant;
+    let place = Place::of(file, scenario).ok_or_else(|| {
+        format!("mutant {name}: code/catalogue has no place for {file} in {scenario}")
     })?;
-    Ok(place.made_by.replace("{name}", "name").replace("{mutant}", module))
+    let made_by = if topic.name.ends_with("-in-projects") { place.graded() } else { place.made_by };
+    Ok(made_by.replace("{name}", "name").replace("{mutant}", module))
 }
 
 fn file_name(path: &str) -> &str {

@@ -1,10 +1,6 @@
-//! Writes the scenario of each of the zoo's places that has a boundary, with the reader's layer in it.
+//! Writes the scenario of each place that has a boundary, with the reader's layer in it.
 
-#[path = "../../zoo/src/mutants/mod.rs"]
-#[allow(dead_code, unreachable_pub, reason = "the zoo needs all of it")]
-mod mutants;
-
-use boundaries::{Boundary, IMPORTS, made_by};
+use catalogue::boundary::IMPORTS;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::{env, fs, io};
@@ -12,9 +8,9 @@ use std::{env, fs, io};
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=build.rs");
     let mut arms = BTreeMap::new();
-    for place in mutants::TOPICS.iter().flat_map(|topic| topic.places) {
-        let Some(boundary) = Boundary::of(place.module, place.scenario) else { continue };
-        let made = boundary.for_judge(made_by(place.module, place.scenario, place.made_by));
+    for place in catalogue::places() {
+        let Some(boundary) = place.boundary else { continue };
+        let made = boundary.for_judge(place.graded());
         let key = format!("{:?}", (place.module, place.scenario));
         let made =
             made.replace("{name}", &format!("{:?}", place.scenario)).replace("{place}", &key);

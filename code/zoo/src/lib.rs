@@ -9,7 +9,7 @@ extern crate self as zoo;
 
 mod mutants;
 
-pub use mutants::{HARMLESS, Mutant, NAMED, Place, TOPICS, Topic, UNSEEN};
+pub use mutants::{HARMLESS, Mutant, NAMED, TOPICS, Topic, UNSEEN};
 
 use distsys::layer::{MILLIS, NodeId};
 use distsys::model::Nodes;
@@ -71,8 +71,8 @@ pub const fn topic(name: &str) -> Topic {
     while !same(TOPICS[number].name, name) {
         number += 1;
     }
-    let Topic { name, places, mutants } = TOPICS[number];
-    Topic { name, places, mutants }
+    let Topic { name, mutants } = TOPICS[number];
+    Topic { name, mutants }
 }
 
 const fn same(a: &str, b: &str) -> bool {

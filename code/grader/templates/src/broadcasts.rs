@@ -1,6 +1,6 @@
 //! The broadcasts of chapter 4, from the weakest to the strongest.
 
-use crate::{Judged, Runs, Step, Template, made_by, step};
+use crate::{Judged, Runs, Step, Template, step};
 
 const PAGE: &str = "ch04-broadcast/4.3-broadcast-algorithms";
 const ORDERING: &str = "ch04-broadcast/4.3-ordering";
@@ -34,7 +34,6 @@ pub(crate) const RELIABLE: Template = Template {
     title: "Eager reliable broadcast",
     page: PAGE,
     sources: &["src/algorithms/broadcast/eager.rs"],
-    made_by: made_by::EAGER_RELIABLE_BROADCAST,
     service: None,
     bodies: &[
         (
@@ -78,7 +77,6 @@ pub(crate) const GOSSIP: Template = Template {
     title: "Gossip",
     page: PAGE,
     sources: &["src/algorithms/broadcast/gossip.rs"],
-    made_by: made_by::GOSSIP,
     service: None,
     bodies: &[
         (
@@ -122,7 +120,6 @@ pub(crate) const FIFO: Template = Template {
     title: "FIFO broadcast",
     page: ORDERING,
     sources: &["src/algorithms/broadcast/fifo.rs"],
-    made_by: made_by::FIFO_BROADCAST,
     service: None,
     bodies: &[
         ("on_request", "Broadcast the message with its number, counted from 0."),
@@ -157,7 +154,6 @@ pub(crate) const CAUSAL: Template = Template {
     title: "Causal broadcast",
     page: ORDERING,
     sources: &["src/algorithms/broadcast/causal.rs"],
-    made_by: made_by::CAUSAL_BROADCAST,
     service: Some("CausalBroadcast<String>"),
     bodies: &[
         (
@@ -195,7 +191,6 @@ pub(crate) const LEADER: Template = Template {
     title: "Total order by a leader",
     page: ORDERING,
     sources: &["src/algorithms/broadcast/leader.rs"],
-    made_by: made_by::LEADER_TOTAL_ORDER,
     service: None,
     bodies: &[
         (
@@ -235,7 +230,6 @@ pub(crate) const LAMPORT: Template = Template {
     title: "Total order by Lamport clocks",
     page: ORDERING,
     sources: &["src/algorithms/broadcast/lamport_order.rs"],
-    made_by: made_by::LAMPORT_TOTAL_ORDER,
     service: None,
     bodies: &[
         ("on_request", "Advance the clock, and broadcast the message with its timestamp."),

@@ -11,8 +11,6 @@ mod given;
 mod ladder;
 mod links;
 mod logs;
-#[path = "../../../zoo/src/mutants/made_by.rs"]
-mod made_by;
 #[cfg(test)]
 mod parts;
 mod problems;
@@ -49,9 +47,6 @@ pub struct Template {
     /// The files of the worked algorithm, relative to `code/`, in the order in which a builder
     /// reads them.
     pub sources: &'static [&'static str],
-    /// The expression that makes a scenario of the algorithm, as in the zoo. `{name}` stands for
-    /// the scenario's name in quotes, and `{mutant}` for the module with the algorithm.
-    pub made_by: &'static str,
     /// The service that the algorithm implements, if builders can write tests for it, too.
     pub service: Option<&'static str>,
     /// The functions whose bodies are to be written, each with its task.
@@ -163,10 +158,18 @@ impl Template {
         found.ok_or_else(|| format!("there is no template for {scenario:?}"))
     }
 
+    /// Returns the expression that makes a scenario of the algorithm, as the catalogue has it.
+    /// A practice problem has none.
+    pub fn made_by(&self) -> &'static str {
+        let files = self.sources.iter().filter_map(|file| file.strip_prefix("src/algorithms/"));
+        let mut places = files.filter_map(|file| catalogue::Place::of(file, self.scenario));
+        places.next().map_or("", catalogue::Place::graded)
+    }
+
     /// Returns the topic to which the template's scenario belongs: a feature of `distsys` and of
     /// the zoo.
     pub fn topic(&self) -> &'static str {
-        match self.made_by.split("::").next().unwrap_or_default() {
+        match self.made_by().split("::").next().unwrap_or_default() {
             "broadcasts" => "broadcast",
             "links" => "link",
             "quorums" | "registers" => "quorum",
@@ -180,7 +183,7 @@ impl Template {
     /// Returns the feature of `distsys` that a project needs: the topic, or a smaller part of it
     /// that is enough.
     pub fn feature(&self) -> &'static str {
-        if self.made_by.starts_with("raft::replicated(") { "raft_alone" } else { self.topic() }
+        if self.made_by().starts_with("raft::replicated(") { "raft_alone" } else { self.topic() }
     }
 
     fn module(&self) -> String {
@@ -189,7 +192,7 @@ impl Template {
 
     /// Returns the expression that makes a scenario of the algorithm in this module.
     pub fn made_of(&self, module: &str) -> String {
-        self.made_by.replace("{name}", &format!("{:?}", self.scenario)).replace("{mutant}", module)
+        self.made_by().replace("{name}", &format!("{:?}", self.scenario)).replace("{mutant}", module)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Links for nodes that do not recover from a crash, and for nodes that do.
 
-use crate::{Judged, Runs, Template, made_by, step};
+use crate::{Judged, Runs, Template, step};
 
 const PAGE: &str = "ch02-models/2.4-fifo-links";
 
@@ -10,7 +10,6 @@ pub(crate) const FIFO: Template = Template {
     title: "FIFO link",
     page: PAGE,
     sources: &["src/algorithms/link/fifo.rs"],
-    made_by: made_by::FIFO_LINK,
     service: Some("FifoLink<String>"),
     bodies: &[
         ("on_request", "Give the message the next number for that node, and send both."),
@@ -65,7 +64,6 @@ pub(crate) const DURABLE: Template = Template {
     title: "FIFO link for nodes that come back",
     page: PAGE,
     sources: &["src/algorithms/link/durable.rs"],
-    made_by: made_by::FIFO_LINK_AT_MOST_ONCE,
     service: None,
     bodies: &[
         (
@@ -143,7 +141,6 @@ pub(crate) const RELIABLE: Template = Template {
     title: "Reliable link by retransmission",
     page: "ch02-models/2.3-nodes-and-networks",
     sources: &["src/algorithms/link/retransmit.rs"],
-    made_by: made_by::RELIABLE_LINK,
     service: None,
     bodies: &[
         ("on_request", "Queue the message, and send as much as the window allows."),

@@ -1,6 +1,6 @@
 //! Algorithms that extend Raft or use it: reads and snapshots for its log, and a key-value store.
 
-use crate::{Judged, Runs, Step, Template, made_by, step};
+use crate::{Judged, Runs, Step, Template, step};
 
 const CHANGES: Step = step(
     "whatever happens",
@@ -32,7 +32,6 @@ pub(crate) const LOG: Template = Template {
         "src/algorithms/raft/beyond/follow.rs",
         "src/algorithms/raft/beyond/commit.rs",
     ],
-    made_by: "raft::snapshots({name}, |n, members| {mutant}::Extended::new(n).with_members(members))",
     service: None,
     bodies: &[
         (
@@ -129,7 +128,6 @@ pub(crate) const STORE: Template = Template {
     title: "Key-value store over Raft",
     page: "ch06-consensus/6.2-beyond-the-course",
     sources: &["src/algorithms/replication/key_value.rs"],
-    made_by: made_by::KEY_VALUE,
     service: Some("Registers<u64>"),
     bodies: &[
         (

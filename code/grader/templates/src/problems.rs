@@ -50,7 +50,6 @@ static TEMPLATES: LazyLock<[Template; 8]> = LazyLock::new(|| {
         title,
         page,
         sources: &[],
-        made_by: "",
         service: None,
         bodies: &[],
         steps: if WITHOUT_CRASHES.contains(&name) {

@@ -1,6 +1,6 @@
 //! Raft, step by step.
 
-use crate::{Judged, Runs, Step, Template, made_by};
+use crate::{Judged, Runs, Step, Template};
 
 pub(crate) const RAFT: Template = Template {
     name: "raft",
@@ -14,7 +14,6 @@ pub(crate) const RAFT: Template = Template {
         "src/algorithms/raft/course/messages.rs",
         "src/algorithms/raft/course/stable.rs",
     ],
-    made_by: made_by::RAFT,
     service: Some("FifoTotalOrderBroadcast<String>"),
     bodies: &[
         ("on_start", "Set both timers."),

@@ -1,6 +1,6 @@
 //! Registers that are stored on several replicas.
 
-use crate::{Judged, Runs, Step, Template, made_by, step};
+use crate::{Judged, Runs, Step, Template, step};
 
 const CUT: Step = step(
     "goes on with a majority",
@@ -23,7 +23,6 @@ pub(crate) const QUORUM: Template = Template {
     title: "Quorum reads and writes",
     page: "ch05-replication/5.2-quorums",
     sources: &["src/algorithms/quorum/read_write.rs", "src/algorithms/quorum/replica.rs"],
-    made_by: made_by::QUORUM,
     service: None,
     bodies: &[
         (
@@ -87,7 +86,6 @@ pub(crate) const ABD: Template = Template {
     title: "ABD: linearizable gets and sets",
     page: "ch07-replica-consistency/7.2-linearizability",
     sources: &["src/algorithms/quorum/abd.rs", "src/algorithms/quorum/replica.rs"],
-    made_by: made_by::ABD,
     service: None,
     bodies: &[
         (
@@ -147,7 +145,6 @@ pub(crate) const SWAP: Template = Template {
     title: "Registers with compare-and-swap",
     page: "ch07-replica-consistency/7.2-linearizability",
     sources: &["src/algorithms/replication/compare_and_swap.rs"],
-    made_by: made_by::COMPARE_AND_SWAP,
     service: None,
     bodies: &[
         (

@@ -1,6 +1,6 @@
 //! Data that all nodes may change at the same time: maps and texts.
 
-use crate::{Judged, Runs, Step, Template, made_by, step};
+use crate::{Judged, Runs, Step, Template, step};
 
 const MAPS: &str = "ch07-replica-consistency/7.3-eventual-consistency";
 const TEXTS: &str = "ch08-case-studies/8.1-text";
@@ -40,7 +40,6 @@ pub(crate) const EVENTUAL: Template = Template {
     title: "Eventually consistent store",
     page: MAPS,
     sources: &["src/algorithms/replication/anti_entropy.rs"],
-    made_by: made_by::ANTI_ENTROPY,
     service: None,
     bodies: &[
         ("on_start", "As a replica, set the timer for comparisons, if there are to be any."),
@@ -114,7 +113,6 @@ pub(crate) const OPERATIONS: Template = Template {
     title: "Map CRDT that broadcasts operations",
     page: MAPS,
     sources: &["src/algorithms/crdt/operation_map.rs"],
-    made_by: made_by::OPERATION_MAP,
     service: None,
     bodies: &[
         (
@@ -148,7 +146,6 @@ pub(crate) const STATES: Template = Template {
     title: "Map CRDT that broadcasts its state",
     page: MAPS,
     sources: &["src/algorithms/crdt/state_map.rs"],
-    made_by: made_by::STATE_MAP,
     service: None,
     bodies: &[
         ("merge", "Take, for each key in either of them, the value with the greater timestamp."),
@@ -183,7 +180,6 @@ pub(crate) const VALUES: Template = Template {
     title: "Map CRDT that keeps concurrent values",
     page: MAPS,
     sources: &["src/algorithms/crdt/multi_value_map.rs"],
-    made_by: made_by::MULTI_VALUE_MAP,
     service: None,
     bodies: &[
         (
@@ -226,7 +222,6 @@ pub(crate) const TEXT: Template = Template {
     title: "Text CRDT",
     page: TEXTS,
     sources: &["src/algorithms/crdt/text.rs"],
-    made_by: made_by::TEXT,
     service: None,
     bodies: &[
         (
@@ -266,7 +261,6 @@ pub(crate) const TRANSFORMATION: Template = Template {
     title: "Operational transformation",
     page: TEXTS,
     sources: &["src/algorithms/transform/server_order.rs"],
-    made_by: made_by::TRANSFORMATION,
     service: None,
     bodies: &[
         (

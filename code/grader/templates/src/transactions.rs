@@ -1,6 +1,6 @@
 //! Transactions over several nodes.
 
-use crate::{Judged, Runs, Template, made_by, step};
+use crate::{Judged, Runs, Template, step};
 
 pub(crate) const TWO_PHASE: Template = Template {
     name: "two-phase-commit",
@@ -8,7 +8,6 @@ pub(crate) const TWO_PHASE: Template = Template {
     title: "Two-phase commit",
     page: "ch07-replica-consistency/7.1-two-phase-commit",
     sources: &["src/algorithms/commit/two_phase.rs"],
-    made_by: made_by::TWO_PHASE_COMMIT,
     service: None,
     bodies: &[
         (
@@ -94,7 +93,6 @@ pub(crate) const COMMIT_WAIT: Template = Template {
     title: "Commit wait",
     page: "ch08-case-studies/8.2-spanner",
     sources: &["src/algorithms/spanner/commit_wait.rs"],
-    made_by: "transactions::committing({name}, {mutant}::CommitWait::new)",
     service: None,
     bodies: &[
         ("on_request", "An update waits for the lock. A snapshot begins at once."),

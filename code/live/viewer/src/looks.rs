@@ -1,8 +1,9 @@
 //! The labels and the board that suit the runs of each scenario.
 //!
-//! Asking the scenario itself would put all algorithms into the module. A scenario that is not listed gets the general
-//! labels, and so does a message that its scenario's labels do not recognise.
+//! Asking the scenario itself would put all algorithms into the module, so the catalogue names its
+//! look. A message that these labels do not recognise gets the general ones.
 
+use catalogue::Look;
 use distsys::draw::logs::Log;
 use distsys::draw::{Layers, Show, Style, Text, Trace, clock_label, shared_label};
 use distsys::node::NodeId;
@@ -14,38 +15,30 @@ use lab::catalogue::boards;
 
 use crate::buffers::can_follow_messages;
 
-/// The scenarios whose nodes hold messages back until it is their turn.
-const WITH_BUFFERS: [&str; 4] =
-    ["fifo-link", "fifo-broadcast", "causal-broadcast", "lamport-total-order"];
-
 /// The changes that the course's atomic commit stores.
 const COMMIT_RECORDS: [&str; 5] = ["Asked", "Decided", "Acknowledged", "Ready", "Ended"];
 
 pub(crate) fn style(scenario: &str, trace: &Trace<Text>) -> Style {
-    let style = match scenario {
-        "key-value" | "raft" | "raft-check-quorum" | "raft-members" | "raft-options"
-        | "raft-practical" => scenarios::raft::style(),
-        "abd" | "abd-multi-writer" | "compare-and-swap" | "local-copy" | "quorum"
-        | "read-repair" => scenarios::registers::style(),
-        "anti-entropy" | "anti-entropy-multi-value" => scenarios::stores::style(&[]),
-        "commit-wait" | "small-spanner" => {
-            Style { label: with_units, ..scenarios::transactions::style() }
-        }
-        "true-time" => scenarios::true_time::style(),
-        "lamport-clock" | "lamport-clock-on-disk" | "vector-clock" => scenarios::logical::style(),
-        "multi-value-map" | "operation-map" | "state-map" | "sequence" | "text"
-        | "transformation" => Style { label: shared_label, ..Style::default() },
-        "ntp" => Style { label: clock_label, ..Style::default() },
-        "two-phase-commit" | "fault-tolerant-commit" => commit(trace),
+    let look = Look::of(scenario);
+    let style = match look {
+        Look::Raft => scenarios::raft::style(),
+        Look::Register => scenarios::registers::style(),
+        Look::Store => scenarios::stores::style(&[]),
+        Look::Transaction => Style { label: with_units, ..scenarios::transactions::style() },
+        Look::TrueTime => scenarios::true_time::style(),
+        Look::LogicalClock => scenarios::logical::style(),
+        Look::SharedData => Style { label: shared_label, ..Style::default() },
+        Look::PhysicalClock => Style { label: clock_label, ..Style::default() },
+        Look::Commit => commit(trace),
         // An owner's nodes may store their whole state in each event. The list of events has that.
-        "" | "own" => {
+        Look::General if ["", "own"].contains(&scenario) => {
             Style { show: Show { stores: false, ..Style::default().show }, ..Style::default() }
         }
-        _ => Style::default(),
+        Look::General | Look::Headers | Look::Buffers => Style::default(),
     };
     Style {
         // The reader has edited the layer, so the headers that it adds matter.
-        layers: if scenario == "reliable-link" { Layers::All } else { Layers::Packets },
+        layers: if look == Look::Headers { Layers::All } else { Layers::Packets },
         show: Show { choices: false, ..style.show },
         // This keeps the timeouts that have no effect, which may be the bug.
         goes_on: true,
@@ -105,5 +98,5 @@ pub(crate) fn board(scenario: &str, trace: &Trace<Text>) -> Option<Board> {
     if has_logs {
         return Some(boards::LOGS);
     }
-    (WITH_BUFFERS.contains(&scenario) && can_follow_messages(trace)).then_some(boards::BUFFERS)
+    (Look::of(scenario) == Look::Buffers && can_follow_messages(trace)).then_some(boards::BUFFERS)
 }

@@ -17,7 +17,7 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let course = Course::read(project).map_err(Error::msg)?;
     let mut problems = glossary::problems(&course, pages);
     problems.extend(pages.iter().filter(|it| is_of_the_course(&it.name)).flat_map(untested_rust));
-    for algorithm in ALGORITHMS {
+    for algorithm in ALGORITHMS.iter() {
         let file = |file: &&str| format!("code/src/algorithms/{file}");
         let shown = algorithm.code.iter().map(file).collect::<Vec<_>>();
         let tests = format!("code/tests/{}", algorithm.tests());

@@ -2,7 +2,6 @@
 //! what the pages do not state is listed here: the files of each algorithm, the runs of the
 //! lectures, and which pages come with the notebook.
 
-mod algorithms;
 mod chapters;
 mod exercises;
 pub mod markdown;
@@ -12,7 +11,10 @@ mod stated;
 mod summary;
 mod zoo;
 
-pub use algorithms::ALGORITHMS;
+use std::sync::LazyLock;
+
+use catalogue::Lesson;
+
 pub use chapters::{Chapter, Course, Section};
 pub use exercises::{Exercise, Exercises};
 pub use runs::RUNS;
@@ -27,6 +29,17 @@ pub use summary::{
 };
 pub use zoo::ZOO;
 
+/// The algorithms of the lectures, in the order of the course.
+pub static ALGORITHMS: LazyLock<Vec<CourseAlgorithm>> = LazyLock::new(|| {
+    let taught = catalogue::algorithms().filter_map(|entry| {
+        let Lesson { section, page } = entry.lesson?;
+        Some(CourseAlgorithm { name: entry.title, section, code: entry.files, page })
+    });
+    let mut taught: Vec<_> = taught.collect();
+    taught.sort_by_key(|algorithm| (algorithm.section, algorithm.page));
+    taught
+});
+
 /// Algorithm of the course.
 pub struct CourseAlgorithm {
     pub name: &'static str,
@@ -34,7 +47,8 @@ pub struct CourseAlgorithm {
     pub section: &'static str,
     /// Files below `code/src/algorithms/`.
     pub code: &'static [&'static str],
-    is_on_second_page: bool,
+    /// The index of its page among those of the section.
+    page: usize,
 }
 
 /// Run that the lectures draw.
@@ -55,7 +69,7 @@ impl CourseAlgorithm {
 
     /// Returns its page below `src/`.
     pub fn page(&self) -> Option<&'static str> {
-        lessons_of(self.section).get(usize::from(self.is_on_second_page)).copied()
+        lessons_of(self.section).get(self.page).copied()
     }
 }
 
@@ -83,7 +97,7 @@ mod tests {
 
     #[test]
     fn every_algorithm_and_run_has_its_lesson() {
-        for algorithm in ALGORITHMS {
+        for algorithm in ALGORITHMS.iter() {
             assert!(algorithm.page().is_some(), "{}", algorithm.name);
         }
         for run in RUNS {

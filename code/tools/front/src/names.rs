@@ -17,21 +17,20 @@ pub struct Names {
     kind: &'static str,
     /// The names, sorted.
     pub known: Vec<String>,
-    /// A text with further names that may be right. The compiled program decides about these.
-    further: String,
 }
 
 impl Names {
     fn new(kind: &'static str, known: impl IntoIterator<Item = impl Into<String>>) -> Self {
         let mut known: Vec<_> = known.into_iter().map(Into::into).collect();
         known.sort();
-        Names { kind, known, further: String::new() }
+        known.dedup();
+        Names { kind, known }
     }
 
     /// Fails if there is no such name. The message has a similar name, or else all of them.
     pub fn check(&self, typed: &str) -> Result<(), String> {
-        let Names { kind, known, further } = self;
-        if known.iter().any(|name| name == typed) || further.contains(&format!("{typed:?}")) {
+        let Names { kind, known } = self;
+        if known.iter().any(|name| name == typed) {
             return Ok(());
         }
         let lowercase = typed.to_lowercase();
@@ -62,7 +61,7 @@ pub(crate) fn mistake_in(command: &str, arguments: &[OsString]) -> Option<(Strin
         "new" | "solution" => (templates(&project), 1),
         "run" if !ids().any(|id| id.eq_ignore_ascii_case(typed)) => (Names::new("run", ids()), 2),
         "exercise" if typed != "list" => (mutants(&project), 2),
-        "sweep" => (scenarios(&project), 3),
+        "sweep" => (scenarios(), 3),
         "cluster" => (listed_in("algorithm", include_str!("../help/cluster.txt")), 1),
         "maelstrom" if !["all", "g-counter", "help"].contains(&typed) => {
             (listed_in("workload", include_str!("../help/maelstrom.txt")), 1)
@@ -87,25 +86,23 @@ pub fn topics(project: &Project) -> Names {
 
 /// Returns the names that `{{#run}}` takes.
 pub fn runs(project: &Project) -> Names {
-    let Names { known, further, .. } = scenarios(project);
     let examples = examples::all(project).into_iter().map(|(name, _)| name);
-    Names { further, ..Names::new("example or scenario", examples.chain(known)) }
+    Names::new("example or scenario", examples.chain(scenarios().known))
 }
 
-/// Returns the scenarios. One that an owner has added is not in the list yet, but its name is in the sources.
-pub fn scenarios(project: &Project) -> Names {
-    Names {
-        further: sources(project, "src/scenarios"),
-        ..Names::new("scenario", SCENARIOS.lines())
-    }
+/// Returns the scenarios. A new one is in the catalogue before it is in the generated list.
+pub fn scenarios() -> Names {
+    let placed = catalogue::places().map(|place| place.scenario);
+    Names::new("scenario", SCENARIOS.lines().chain(placed))
 }
 
+/// Returns the mutants. Their tables are too large for a package that every command waits for.
 fn mutants(project: &Project) -> Names {
-    let further = sources(project, "zoo/src/mutants");
-    let name =
-        |line: &str| Some(line.trim().strip_prefix('"')?.split_once("\" breaks ")?.0.to_owned());
-    let names = Names::new("mutant", further.lines().filter_map(name));
-    Names { further, ..names }
+    let mut files = Vec::new();
+    list_files(&project.code().join("zoo/src/mutants"), &mut files);
+    let tables: String = files.iter().filter_map(|(path, ..)| shell::read_text(path).ok()).collect();
+    let heads = tables.lines().filter_map(|line| line.split_once("\" breaks "));
+    Names::new("mutant", heads.filter_map(|(name, _)| name.trim().strip_prefix('"')))
 }
 
 fn templates(project: &Project) -> Names {
@@ -118,13 +115,6 @@ fn templates(project: &Project) -> Names {
 fn listed_in(kind: &'static str, help: &str) -> Names {
     let words = help.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     Names::new(kind, words.filter(|word| word.starts_with(char::is_alphabetic)))
-}
-
-/// Returns the text of all files in a folder below `code/`.
-fn sources(project: &Project, folder: &str) -> String {
-    let mut files = Vec::new();
-    list_files(&project.code().join(folder), &mut files);
-    files.iter().filter_map(|(path, ..)| shell::read_text(path).ok()).collect()
 }
 
 #[cfg(test)]
@@ -142,10 +132,4 @@ mod tests {
         assert!(names.check("paxos").unwrap_err().ends_with("; there are fifo-link, link, raft"));
     }
 
-    #[test]
-    fn a_name_that_only_the_sources_have_is_left_to_the_program() {
-        let further = "Scenario::new(\"paxos\", \"Single-decree Paxos\")".to_owned();
-        let names = Names { further, ..Names::new("scenario", ["raft"]) };
-        assert!(names.check("paxos").is_ok() && names.check("Paxos").is_err());
-    }
 }

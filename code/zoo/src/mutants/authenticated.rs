@@ -1,15 +1,9 @@
 // Mutants of the authenticated link.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "authenticated", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[Place {
-    module: "link/authenticated.rs",
-    scenario: "authenticated-link",
-    made_by: "authenticated::link({name}, |n, _| {mutant}::Authenticated::new(n, {mutant}::Key::new([7; 32])))",
-}];
+pub(super) const TOPIC: Topic = Topic { name: "authenticated", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "link/authenticated.rs" of "authenticated-link" {

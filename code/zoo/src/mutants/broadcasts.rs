@@ -1,43 +1,9 @@
 // Mutants of the broadcasts of chapter 4.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "broadcasts", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "broadcast/direct.rs",
-        scenario: "direct-broadcast",
-        made_by: "broadcasts::direct({name}, {mutant}::Direct::new)",
-    },
-    Place {
-        module: "broadcast/eager.rs",
-        scenario: "eager-reliable-broadcast",
-        made_by: made_by::EAGER_RELIABLE_BROADCAST,
-    },
-    Place { module: "broadcast/gossip.rs", scenario: "gossip", made_by: made_by::GOSSIP },
-    Place {
-        module: "broadcast/fifo.rs",
-        scenario: "fifo-broadcast",
-        made_by: made_by::FIFO_BROADCAST,
-    },
-    Place {
-        module: "broadcast/causal.rs",
-        scenario: "causal-broadcast",
-        made_by: made_by::CAUSAL_BROADCAST,
-    },
-    Place {
-        module: "broadcast/leader.rs",
-        scenario: "leader-total-order",
-        made_by: made_by::LEADER_TOTAL_ORDER,
-    },
-    Place {
-        module: "broadcast/lamport_order.rs",
-        scenario: "lamport-total-order",
-        made_by: made_by::LAMPORT_TOTAL_ORDER,
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "broadcasts", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "broadcast/direct.rs" of "direct-broadcast" {

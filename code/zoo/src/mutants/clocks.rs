@@ -1,22 +1,9 @@
 // Mutants of Physical clocks, chapter 3.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "clocks", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "clock/ntp.rs",
-        scenario: "ntp",
-        made_by: "clocks::ntp({name}, distsys::clock::Discipline::new, |servers, requests, work| {mutant}::Ntp::new(servers, requests).with_work(work))",
-    },
-    Place {
-        module: "clock/discipline.rs",
-        scenario: "ntp",
-        made_by: "clocks::ntp({name}, {mutant}::Discipline::new, |servers, requests, work| distsys::clock::Ntp::new(servers, requests).with_work(work))",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "clocks", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "clock/ntp.rs" of "ntp" {

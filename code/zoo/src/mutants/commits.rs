@@ -1,22 +1,9 @@
 // Mutants of the atomic commitment of chapter 7.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "commit", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "commit/two_phase.rs",
-        scenario: "two-phase-commit",
-        made_by: "commit::of_the_course({name}, {mutant}::TwoPhaseCommit::new, |node| node.data().clone())",
-    },
-    Place {
-        module: "commit/fault_tolerant.rs",
-        scenario: "fault-tolerant-commit",
-        made_by: "commit::fault_tolerant::<_, {mutant}::Packet, {mutant}::Vote, _>({name}, {mutant}::FaultTolerantCommit::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "commit", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "commit/two_phase.rs" of "two-phase-commit" {

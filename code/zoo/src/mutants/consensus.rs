@@ -1,22 +1,9 @@
 // Mutants of the two reductions of section 6.1.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "consensus", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "consensus/from_total_order.rs",
-        scenario: "consensus-from-total-order",
-        made_by: "consensus::decided({name}, {mutant}::FromTotalOrder::new)",
-    },
-    Place {
-        module: "consensus/to_total_order.rs",
-        scenario: "total-order-from-consensus",
-        made_by: "consensus::positioned::<_, {mutant}::Proposal<_>>({name}, {mutant}::ToTotalOrder::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "consensus", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "consensus/from_total_order.rs" of "consensus-from-total-order" {

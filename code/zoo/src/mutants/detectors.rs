@@ -1,22 +1,9 @@
 // Mutants of failure detectors.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "detectors", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "detector/heartbeat.rs",
-        scenario: "failure-detector-perfect",
-        made_by: "detectors::perfect({name}, {mutant}::Heartbeats::new)",
-    },
-    Place {
-        module: "detector/heartbeat.rs",
-        scenario: "failure-detector",
-        made_by: "detectors::eventually_perfect({name}, {mutant}::Heartbeats::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "detectors", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "detector/heartbeat.rs" of "failure-detector-perfect" {

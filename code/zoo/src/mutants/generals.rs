@@ -1,22 +1,9 @@
 // Mutants of Generals, chapter 2.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "generals", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "generals/oral.rs",
-        scenario: "oral-messages",
-        made_by: "generals::oral({name}, {mutant}::OralMessages::new)",
-    },
-    Place {
-        module: "generals/sale.rs",
-        scenario: "sale",
-        made_by: "generals::trade({name}, {mutant}::Trade::both)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "generals", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "generals/oral.rs" of "oral-messages" {

@@ -1,16 +1,16 @@
 // Other ways to be right, for tests that must not grade style: they break nothing, and at worst are slower.
 
-use super::{Mutant, Topic, broadcasts, commits, shared_data, stores};
+use super::{Mutant, Topic};
 
-/// The topics, each with the places of the mutants that are broken.
+/// The topics.
 pub(super) const COMMITS: Topic =
-    Topic { name: "commit-harmless", places: commits::TOPIC.places, mutants: TWO_PHASE };
+    Topic { name: "commit-harmless", mutants: TWO_PHASE };
 pub(super) const STORES: Topic =
-    Topic { name: "stores-harmless", places: stores::TOPIC.places, mutants: ANTI_ENTROPY };
+    Topic { name: "stores-harmless", mutants: ANTI_ENTROPY };
 pub(super) const SHARED_DATA: Topic =
-    Topic { name: "shared-data-harmless", places: shared_data::TOPIC.places, mutants: MAPS };
+    Topic { name: "shared-data-harmless", mutants: MAPS };
 pub(super) const BROADCASTS: Topic =
-    Topic { name: "broadcasts-harmless", places: broadcasts::TOPIC.places, mutants: ORDERS };
+    Topic { name: "broadcasts-harmless", mutants: ORDERS };
 
 const TWO_PHASE: &[Mutant] = mutants! {
     in "commit/two_phase.rs" of "two-phase-commit" {

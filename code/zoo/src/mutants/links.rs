@@ -1,28 +1,9 @@
 // Mutants of the links of chapter 2.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The links.
-pub(super) const TOPIC: Topic = Topic { name: "links", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place { module: "link/fifo.rs", scenario: "fifo-link", made_by: made_by::FIFO_LINK },
-    Place {
-        module: "link/retransmit.rs",
-        scenario: "reliable-link",
-        made_by: made_by::RELIABLE_LINK,
-    },
-    Place {
-        module: "link/durable.rs",
-        scenario: "fifo-link-at-most-once",
-        made_by: made_by::FIFO_LINK_AT_MOST_ONCE,
-    },
-    Place {
-        module: "link/durable.rs",
-        scenario: "fifo-link-at-least-once",
-        made_by: "links::durable({name}, link::Boundary::AtLeastOnce, |n| {mutant}::DurableFifo::new(n, {mutant}::Boundary::AtLeastOnce), links::retransmit)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "links", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "link/fifo.rs" of "fifo-link" {

@@ -1,27 +1,9 @@
 // Mutants of the logical clocks of chapter 4.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "logical", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "clock/lamport.rs",
-        scenario: "lamport-clock",
-        made_by: "logical::lamport({name}, \"Lamport clock\", |_| {mutant}::Lamport::new())",
-    },
-    Place {
-        module: "clock/durable_lamport.rs",
-        scenario: "lamport-clock-on-disk",
-        made_by: "logical::lamport({name}, \"Lamport clock on disk\", |_| {mutant}::DurableLamport::new())",
-    },
-    Place {
-        module: "clock/vector.rs",
-        scenario: "vector-clock",
-        made_by: "logical::vector({name}, {mutant}::Vector::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "logical", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "clock/lamport.rs" of "lamport-clock" {

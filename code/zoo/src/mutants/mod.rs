@@ -23,8 +23,6 @@ mod generals;
 mod harmless;
 mod links;
 mod logical;
-#[allow(dead_code, reason = "only the feature `unseen` needs all of them")]
-mod made_by;
 mod quorums;
 mod raft;
 mod raft_beyond;
@@ -60,25 +58,11 @@ pub struct Mutant {
     pub breaks: &'static str,
 }
 
-/// How a scenario is made with a mutant in its place.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
-    /// The file that is changed, below `code/src/algorithms`.
-    pub module: &'static str,
-    /// The scenario whose algorithm the mutants replace.
-    pub scenario: &'static str,
-    /// The expression that makes it: `{name}` is the name of the mutant as a text, `{mutant}` its
-    /// module.
-    pub made_by: &'static str,
-}
-
 /// The mutants of one topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Topic {
     /// Its name.
     pub name: &'static str,
-    /// The scenarios into which its mutants can be put.
-    pub places: &'static [Place],
     /// Its mutants.
     pub mutants: &'static [Mutant],
 }

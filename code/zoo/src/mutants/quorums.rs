@@ -1,22 +1,9 @@
 // Mutants of the quorums of chapter 5.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "quorum", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "quorum/read_write.rs",
-        scenario: "quorum",
-        made_by: "quorums::overlapping({name}, {mutant}::Quorum::new).for_the_course()",
-    },
-    Place {
-        module: "quorum/read_write.rs",
-        scenario: "read-repair",
-        made_by: "quorums::repairing({name}, |all, patience| {mutant}::Quorum::new(all, patience).with_read_repair()).for_the_course()",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "quorum", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "quorum/read_write.rs" of "quorum" {

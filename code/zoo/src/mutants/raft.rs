@@ -1,15 +1,9 @@
 // Mutants of Raft, parts 1 to 5. The numbers are those of the parts in the notes.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic of elections.
-pub(super) const TOPIC: Topic = Topic { name: "raft", places: PLACES, mutants: MUTANTS };
-
-pub(super) const PLACES: &[Place] = &[
-    Place { module: "raft/course/mod.rs", scenario: "raft", made_by: made_by::RAFT },
-    Place { module: "raft/course/election.rs", scenario: "raft", made_by: made_by::RAFT },
-    Place { module: "raft/course/log.rs", scenario: "raft", made_by: made_by::RAFT },
-];
+pub(super) const TOPIC: Topic = Topic { name: "raft", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/mod.rs" of "raft" {

@@ -1,43 +1,9 @@
 // Mutants of what Raft has beyond the course: options, reads, snapshots, changes of the members.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "raft-beyond", places: PLACES, mutants: MUTANTS };
-
-const WITH_OPTIONS: &str = "raft::replicated({name}, |n| {mutant}::Raft::new(n).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
-const WITH_MEMBERS: &str =
-    "raft::members({name}, |n, members| {mutant}::Extended::new(n).with_members(members))";
-const PRACTICAL: &str = "raft::practical_as_built({name}, |n, members| {mutant}::Extended::new(n).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }))";
-const CHECK_QUORUM: &str = "raft::with_check_quorum({name}, |n, members| {mutant}::Extended::new(n).with_members(members).with({mutant}::Options { window: 2, batch: 3, ..{mutant}::Options::all() }).with_check_quorum())";
-const KEY_VALUE: &str = "raft::key_value({name}, {mutant}::Extended::new)";
-pub(super) const PLACES: &[Place] = &[
-    Place { module: "raft/beyond/options.rs", scenario: "raft-options", made_by: WITH_OPTIONS },
-    Place { module: "raft/beyond/follow.rs", scenario: "raft-options", made_by: WITH_OPTIONS },
-    Place { module: "raft/beyond/prevote.rs", scenario: "raft-options", made_by: WITH_OPTIONS },
-    Place { module: "raft/beyond/mod.rs", scenario: "raft-members", made_by: WITH_MEMBERS },
-    Place { module: "raft/beyond/extended.rs", scenario: "raft-members", made_by: WITH_MEMBERS },
-    Place { module: "raft/beyond/reads.rs", scenario: "raft-members", made_by: WITH_MEMBERS },
-    Place { module: "raft/beyond/reads.rs", scenario: "key-value", made_by: KEY_VALUE },
-    Place { module: "raft/beyond/snapshots.rs", scenario: "raft-members", made_by: WITH_MEMBERS },
-    Place { module: "raft/beyond/snapshots.rs", scenario: "key-value", made_by: KEY_VALUE },
-    Place { module: "raft/beyond/members.rs", scenario: "raft-members", made_by: WITH_MEMBERS },
-    Place { module: "raft/beyond/mod.rs", scenario: "raft-practical", made_by: PRACTICAL },
-    Place { module: "raft/beyond/snapshots.rs", scenario: "raft-practical", made_by: PRACTICAL },
-    Place { module: "raft/beyond/members.rs", scenario: "raft-practical", made_by: PRACTICAL },
-    Place { module: "raft/beyond/forward.rs", scenario: "raft-practical", made_by: PRACTICAL },
-    Place { module: "raft/beyond/mod.rs", scenario: "raft-check-quorum", made_by: CHECK_QUORUM },
-    Place {
-        module: "raft/beyond/check_quorum.rs",
-        scenario: "raft-check-quorum",
-        made_by: CHECK_QUORUM,
-    },
-    Place {
-        module: "replication/key_value.rs",
-        scenario: "key-value",
-        made_by: made_by::KEY_VALUE,
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "raft-beyond", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/beyond/options.rs" of "raft-options" {

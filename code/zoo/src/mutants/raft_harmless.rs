@@ -1,13 +1,12 @@
 // Changes of Raft that look like slips, and break nothing: at worst they are slower.
 
-use super::raft::PLACES;
-use super::{Mutant, Topic, raft_beyond};
+use super::{Mutant, Topic};
 
 /// The topic. Its mutants break nothing.
-pub(super) const TOPIC: Topic = Topic { name: "raft-harmless", places: PLACES, mutants: MUTANTS };
+pub(super) const TOPIC: Topic = Topic { name: "raft-harmless", mutants: MUTANTS };
 /// Those of Raft beyond the course.
 pub(super) const BEYOND: Topic =
-    Topic { name: "raft-beyond-harmless", places: raft_beyond::PLACES, mutants: READS };
+    Topic { name: "raft-beyond-harmless", mutants: READS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/election.rs" of "raft" {

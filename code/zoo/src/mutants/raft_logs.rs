@@ -1,10 +1,9 @@
 // Mutants of Raft, parts 6 to 9.
 
-use super::raft::PLACES;
 use super::{Mutant, Topic};
 
 /// The topic of logs.
-pub(super) const TOPIC: Topic = Topic { name: "raft-logs", places: PLACES, mutants: MUTANTS };
+pub(super) const TOPIC: Topic = Topic { name: "raft-logs", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/log.rs" of "raft" {

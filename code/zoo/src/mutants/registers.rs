@@ -1,28 +1,9 @@
 // Mutants of the registers of chapter 7.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "registers", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place { module: "quorum/abd.rs", scenario: "abd", made_by: made_by::ABD },
-    Place {
-        module: "quorum/abd_multi_writer.rs",
-        scenario: "abd-multi-writer",
-        made_by: "registers::abd_multi_writer({name}, |replicas, patience| {mutant}::AbdMultiWriter::new(replicas, patience))",
-    },
-    Place {
-        module: "replication/compare_and_swap.rs",
-        scenario: "compare-and-swap",
-        made_by: made_by::COMPARE_AND_SWAP,
-    },
-    Place {
-        module: "replication/local_copy.rs",
-        scenario: "local-copy",
-        made_by: "registers::copies({name}, {mutant}::LocalCopy::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "registers", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "quorum/abd.rs" of "abd" {

@@ -1,42 +1,9 @@
 // Mutants of state machine replication, of its machines, and of the database with a leader.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "replicated", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "replication/state_machine.rs",
-        scenario: "state-machine",
-        made_by: "replicated::account({name}, {mutant}::StateMachine::new)",
-    },
-    Place {
-        module: "replication/state_machine.rs",
-        scenario: "state-machine-reliable",
-        made_by: "replicated::sum({name}, distsys::replication::machines::Sum(0), {mutant}::StateMachine::new)",
-    },
-    Place {
-        module: "replication/machines.rs",
-        scenario: "state-machine-causal",
-        made_by: "replicated::board({name}, {mutant}::Board::default())",
-    },
-    Place {
-        module: "replication/machines.rs",
-        scenario: "state-machine-reliable",
-        made_by: "replicated::sum({name}, {mutant}::Sum::default(), distsys::replication::StateMachine::new)",
-    },
-    Place {
-        module: "replication/machines.rs",
-        scenario: "state-machine-best-effort",
-        made_by: "replicated::highest({name}, {mutant}::Highest::default())",
-    },
-    Place {
-        module: "replication/primary_backup.rs",
-        scenario: "primary-backup",
-        made_by: "replicated::database({name}, {mutant}::PrimaryBackup::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "replicated", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "replication/state_machine.rs" of "state-machine" {

@@ -1,47 +1,9 @@
 // Mutants of the remote calls of chapter 1.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "rpc", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "rpc/call.rs",
-        scenario: "remote-call",
-        made_by: "rpc::plain({name}, |tries, apart| {mutant}::Rpc::new().with_tries(tries).with_retry_after(apart))",
-    },
-    Place {
-        module: "rpc/call.rs",
-        scenario: "remote-call-once",
-        made_by: "rpc::once({name}, rpc::Room::Enough, distsys::rpc::Dedup::new, |tries, apart| {mutant}::Rpc::new().with_tries(tries).with_retry_after(apart))",
-    },
-    Place {
-        module: "rpc/dedup.rs",
-        scenario: "remote-call-once",
-        made_by: "rpc::once({name}, rpc::Room::Enough, {mutant}::Dedup::new, rpc::requests)",
-    },
-    Place {
-        module: "rpc/dedup.rs",
-        scenario: "remote-call-once-little-room",
-        made_by: "rpc::once({name}, rpc::Room::Little, {mutant}::Dedup::new, rpc::requests)",
-    },
-    Place {
-        module: "rpc/connection.rs",
-        scenario: "shared-connection-by-order",
-        made_by: "rpc::connection({name}, |till| {mutant}::Connection::new(till, {mutant}::Matching::ByOrder))",
-    },
-    Place {
-        module: "rpc/connection.rs",
-        scenario: "shared-connection-by-number",
-        made_by: "rpc::connection({name}, |till| {mutant}::Connection::new(till, {mutant}::Matching::ByNumber))",
-    },
-    Place {
-        module: "rpc/framing.rs",
-        scenario: "framed-link",
-        made_by: "rpc::framed({name}, |n| {mutant}::Framed::<String, distsys::rpc::Typed>::new(n, 20))",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "rpc", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "rpc/call.rs" of "remote-call" {

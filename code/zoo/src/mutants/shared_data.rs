@@ -1,34 +1,9 @@
 // Mutants of the shared maps and texts of chapter 8.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "shared-data", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "crdt/operation_map.rs",
-        scenario: "operation-map",
-        made_by: made_by::OPERATION_MAP,
-    },
-    Place { module: "crdt/state_map.rs", scenario: "state-map", made_by: made_by::STATE_MAP },
-    Place {
-        module: "crdt/multi_value_map.rs",
-        scenario: "multi-value-map",
-        made_by: made_by::MULTI_VALUE_MAP,
-    },
-    Place { module: "crdt/text.rs", scenario: "text", made_by: made_by::TEXT },
-    Place {
-        module: "transform/server_order.rs",
-        scenario: "transformation",
-        made_by: made_by::TRANSFORMATION,
-    },
-    Place {
-        module: "crdt/fugue.rs",
-        scenario: "sequence",
-        made_by: "shared_data::text({name}, \"\", shared_data::identified, |_| {mutant}::Fugue::new())",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "shared-data", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "crdt/operation_map.rs" of "operation-map" {

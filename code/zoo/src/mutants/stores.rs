@@ -1,32 +1,9 @@
 // Mutants of section 5.1: retries, anti-entropy, and the two rules for concurrent writes.
 
-use super::{Mutant, Place, Topic, made_by};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "stores", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "replication/retry.rs",
-        scenario: "retry",
-        made_by: "stores::retry({name}, |servers, patience| {mutant}::Retry::new(servers, {mutant}::Semantics::ExactlyOnce, patience))",
-    },
-    Place {
-        module: "replication/anti_entropy.rs",
-        scenario: "anti-entropy",
-        made_by: made_by::ANTI_ENTROPY,
-    },
-    Place {
-        module: "replication/timestamped.rs",
-        scenario: "anti-entropy",
-        made_by: "stores::last_writer({name}, distsys::replication::AntiEntropy::<char, {mutant}::LastWriterWins<u64>>::new)",
-    },
-    Place {
-        module: "replication/timestamped.rs",
-        scenario: "anti-entropy-multi-value",
-        made_by: "stores::multi_value({name}, distsys::replication::AntiEntropy::<char, {mutant}::MultiValue<u64>>::new)",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "stores", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "replication/retry.rs" of "retry" {

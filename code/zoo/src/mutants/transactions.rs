@@ -1,27 +1,9 @@
 // Mutants of the transactions of section 8.2.
 
-use super::{Mutant, Place, Topic};
+use super::{Mutant, Topic};
 
 /// The topic.
-pub(super) const TOPIC: Topic = Topic { name: "transactions", places: PLACES, mutants: MUTANTS };
-
-const PLACES: &[Place] = &[
-    Place {
-        module: "spanner/commit_wait.rs",
-        scenario: "commit-wait",
-        made_by: "transactions::committing({name}, |nodes| {mutant}::CommitWait::new(nodes)).for_the_course()",
-    },
-    Place {
-        module: "spanner/small.rs",
-        scenario: "small-spanner",
-        made_by: "spanner::small({name}, {mutant}::SmallSpanner::new)",
-    },
-    Place {
-        module: "spanner/true_time.rs",
-        scenario: "true-time",
-        made_by: "true_time::scenario({name}, {mutant}::TrueTime::new).for_the_course()",
-    },
-];
+pub(super) const TOPIC: Topic = Topic { name: "transactions", mutants: MUTANTS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "spanner/commit_wait.rs" of "commit-wait" {

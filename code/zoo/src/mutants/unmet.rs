@@ -1,27 +1,17 @@
 // Mistakes that `grader/solutions/requirements.txt` needs. They teach little, so no page shows them.
 
-use super::{Mutant, Place, Topic, made_by};
-use super::{broadcasts, links, raft_beyond, registers, shared_data, stores, transactions};
+use super::{Mutant, Topic};
 
 pub(super) const TOPICS: &[Topic] = &[
-    Topic { name: "unmet", places: links::TOPIC.places, mutants: LINKS },
-    Topic { name: "unmet", places: broadcasts::TOPIC.places, mutants: BROADCASTS },
-    Topic { name: "unmet", places: registers::TOPIC.places, mutants: REGISTERS },
-    Topic { name: "unmet", places: stores::TOPIC.places, mutants: STORES },
-    Topic { name: "unmet", places: shared_data::TOPIC.places, mutants: SHARED_DATA },
-    Topic { name: "unmet", places: transactions::TOPIC.places, mutants: TRANSACTIONS },
-    Topic { name: "unmet", places: raft_beyond::TOPIC.places, mutants: LOGS },
-    Topic { name: "unmet", places: PLACES, mutants: OTHERS },
-];
-
-/// The scenarios of projects that check more than those of the lessons.
-const PLACES: &[Place] = &[
-    Place { module: "quorum/read_write.rs", scenario: "quorum", made_by: made_by::QUORUM },
-    Place {
-        module: "commit/two_phase.rs",
-        scenario: "two-phase-commit",
-        made_by: made_by::TWO_PHASE_COMMIT,
-    },
+    Topic { name: "unmet", mutants: LINKS },
+    Topic { name: "unmet", mutants: BROADCASTS },
+    Topic { name: "unmet", mutants: REGISTERS },
+    Topic { name: "unmet", mutants: STORES },
+    Topic { name: "unmet", mutants: SHARED_DATA },
+    Topic { name: "unmet", mutants: TRANSACTIONS },
+    Topic { name: "unmet", mutants: LOGS },
+    // These projects check more than the scenarios of the lessons.
+    Topic { name: "unmet-in-projects", mutants: OTHERS },
 ];
 
 const LINKS: &[Mutant] = mutants! {

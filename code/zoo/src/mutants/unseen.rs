@@ -1,17 +1,17 @@
 // Mistakes for which no grader was made: they are in no run that it knows, and measure how well it explains. What each
 // "breaks" is the function that it is in.
 
-use super::{Mutant, Topic, broadcasts, commits, links, raft, registers, shared_data, stores};
+use super::{Mutant, Topic};
 
-/// The topics, each with the places of the other mutants.
+/// The topics.
 pub(super) const TOPICS: &[Topic] = &[
-    Topic { name: "unseen-links", places: links::TOPIC.places, mutants: LINKS },
-    Topic { name: "unseen-broadcasts", places: broadcasts::TOPIC.places, mutants: BROADCASTS },
-    Topic { name: "unseen-registers", places: registers::TOPIC.places, mutants: REGISTERS },
-    Topic { name: "unseen-stores", places: stores::TOPIC.places, mutants: STORES },
-    Topic { name: "unseen-shared-data", places: shared_data::TOPIC.places, mutants: SHARED_DATA },
-    Topic { name: "unseen-commits", places: commits::TOPIC.places, mutants: COMMITS },
-    Topic { name: "unseen-raft", places: raft::TOPIC.places, mutants: RAFT },
+    Topic { name: "unseen-links", mutants: LINKS },
+    Topic { name: "unseen-broadcasts", mutants: BROADCASTS },
+    Topic { name: "unseen-registers", mutants: REGISTERS },
+    Topic { name: "unseen-stores", mutants: STORES },
+    Topic { name: "unseen-shared-data", mutants: SHARED_DATA },
+    Topic { name: "unseen-commits", mutants: COMMITS },
+    Topic { name: "unseen-raft", mutants: RAFT },
 ];
 
 const LINKS: &[Mutant] = mutants! {

@@ -100,7 +100,7 @@ impl Judge {
     fn scenarios(&self, main: &str, code: &str) -> Vec<String> {
         let Ok(program) = Program::read(&self.0, main, None, &|_| ()) else { return Vec::new() };
         let closure = |Placement { module, place }| {
-            let made = place.made_by.replace("{name}", &format!("{:?}", place.scenario));
+            let made = place.graded().replace("{name}", &format!("{:?}", place.scenario));
             format!("|| {}.for_the_course()", made.replace("{mutant}", &module))
         };
         placements(&program).into_iter().filter(|it| it.fits(code)).map(closure).collect()

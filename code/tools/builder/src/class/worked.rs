@@ -60,7 +60,7 @@ impl Worked {
             search.read(&tokens);
         }
         // After `pub use distsys::commit::*`, only the teacher's `main.rs` names the node.
-        for node in NODE.captures_iter(self.template.made_by).filter_map(|it| it.get(1)) {
+        for node in NODE.captures_iter(self.template.made_by()).filter_map(|it| it.get(1)) {
             search.follow(Place::Start, node.as_str());
         }
         search.found

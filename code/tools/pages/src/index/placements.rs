@@ -1,14 +1,13 @@
 //! The scenarios in which a program's files are judged thoroughly, under `cargo book serve` and on a published site.
 //!
-//! An edited file is a mutant. Its harness names the definitions, and a project or the zoo knows how to put the file into
+//! An edited file is a mutant. Its harness names the definitions, and the catalogue knows how to put the file into
 //! the scenario of each.
 
 use std::collections::BTreeSet;
 
+use catalogue::{Place, places};
 use snippets::bundle::tokens::tokens_of_piece;
 use snippets::editable::{File, Program};
-
-use super::zoo::{Place, places};
 
 /// The folder of the files that are judged.
 const ALGORITHMS: &str = "code/src/algorithms/";
@@ -18,14 +17,14 @@ pub struct Placement {
     /// The path of the file's module in the program, such as `crate::fifo`.
     pub module: String,
     /// The file and the scenario, with the expression that makes it.
-    pub place: Place,
+    pub place: &'static Place,
 }
 
 impl Placement {
     /// Returns whether some code has each variant of an enum that this placement names. A bare starter may lack one.
     pub fn fits(&self, code: &str) -> bool {
         let tokens = tokens_of_piece(code);
-        let paths = self.place.made_by.split("{mutant}::").skip(1);
+        let paths = self.place.graded().split("{mutant}::").skip(1);
         let names = paths.filter_map(|it| it.split([',', ')', '(']).next()?.split("::").nth(1));
         let mut variants = names.filter(|it| it.starts_with(char::is_uppercase));
         variants.all(|name| tokens.iter().any(|it| it.is(name)))
@@ -39,12 +38,8 @@ pub fn placements(program: &Program) -> Vec<Placement> {
         let is_its = |place: &&Place| {
             Some(place.module) == algorithm_of(file) && scenarios.contains(place.scenario)
         };
-        for &place in places().filter(is_its) {
-            let made_by = boundaries::made_by(place.module, place.scenario, place.made_by);
-            let place = Place { made_by, ..place };
-            if all.iter().all(|it| it.place != place) {
-                all.push(Placement { module: format!("crate{}", file.module), place });
-            }
+        for place in places().filter(is_its) {
+            all.push(Placement { module: format!("crate{}", file.module), place });
         }
     }
     all

@@ -25,12 +25,7 @@ use super::withheld::Withheld;
 use crate::cache::kept;
 use change::{Patch, Source};
 use mutants::TOPICS;
-pub use mutants::{Mutant, Place};
-
-/// Returns the ways to put a changed file into a scenario.
-pub fn places() -> impl Iterator<Item = &'static Place> {
-    TOPICS.iter().flat_map(|topic| topic.places)
-}
+pub use mutants::Mutant;
 
 /// Returns all mutants, also those that no page shows.
 pub fn all_mutants() -> impl Iterator<Item = &'static Mutant> {

@@ -3,7 +3,6 @@
 use std::fs;
 
 use anyhow::{Context as _, Result};
-use boundaries::Boundary;
 use front::project::Project;
 use serde_json::{Value, json};
 use snippets::editable::guest::{self, Guest, Guests, Placements};
@@ -101,11 +100,11 @@ fn recorded(project: &Project, editor: &Editor) -> Result<Vec<(String, String)>>
 fn boundaries_of(placed: &[Placement]) -> Option<Placements> {
     let (mut expressions, mut types) = (Vec::new(), Vec::new());
     for Placement { module, place } in placed {
-        let boundary = Boundary::of(place.module, place.scenario)?;
-        expressions.push(boundary.for_guest(place.made_by, module));
+        let boundary = place.boundary?;
+        expressions.push(boundary.for_guest(place.graded(), module));
         types.push(boundary.types());
     }
-    Some(Placements { imports: boundaries::IMPORTS, expressions, types })
+    Some(Placements { imports: catalogue::boundary::IMPORTS, expressions, types })
 }
 
 /// Adds the compiled judge to the files of the pages, if the notebook has it.

@@ -140,7 +140,7 @@ fn sections(course: &Course, base: &str) -> String {
 fn algorithms(base: &str) -> String {
     let mut table =
         String::from("| Algorithm | Page | Source | Tests |\n| --- | --- | --- | --- |\n");
-    for algorithm in ALGORITHMS {
+    for algorithm in ALGORITHMS.iter() {
         let CourseAlgorithm { name, section, code, .. } = algorithm;
         let tests = algorithm.tests();
         let page = algorithm.page().map(|page| format!("[{section}]({base}{page})"));

@@ -24,12 +24,10 @@ const NOTEBOOK: (&str, &str) = ("notebook", "examples/notebook/lib.rs");
 const GENERAL: [&str; 3] = ["examples/notebook", "src", "tests/golden.rs"];
 
 /// The other crates that tests and modules import.
-const CRATES: [(&str, &str); 7] = [
+const CRATES: [(&str, &str); 6] = [
     ("bridge", "python/bridge/src/lib.rs"),
     ("grader", "grader/src/lib.rs"),
     ("lab", "live/lab/src/lib.rs"),
-    // The templates include this file of the zoo by its path.
-    ("", "zoo/src/mutants/made_by.rs"),
     ("templates", "grader/templates/src/lib.rs"),
     ("tests", "tests/lib.rs"),
     ("viewer", "live/viewer/src/lib.rs"),
