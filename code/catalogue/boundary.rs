@@ -40,13 +40,8 @@ pub struct Boundary {
 }
 
 impl Boundary {
-    pub(crate) const USUAL: Boundary = Boundary {
-        arguments: "()",
-        implements: "",
-        uses: "",
-        makes_all_nodes: false,
-        reads: "",
-    };
+    pub(crate) const USUAL: Boundary =
+        Boundary { arguments: "()", implements: "", uses: "", makes_all_nodes: false, reads: "" };
 
     /// Returns a tuple of all types that cross.
     pub fn types(&self) -> String {

@@ -7,16 +7,14 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Reliable link by retransmission",
         lesson: Some(Lesson::first_of("2.3")),
         files: &["link/retransmit.rs"],
-        places: &[
-            Place {
-                module: "link/retransmit.rs",
-                scenario: "reliable-link",
-                made_by: "links::reliable({name}, |n, window| {mutant}::Retransmit::new(n).with_window(window))",
-                boundary: boundary!((u32, u64) ReliableLink<String>, over FairLossLink<_>),
-                look: Look::Headers,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "link/retransmit.rs",
+            scenario: "reliable-link",
+            made_by: "links::reliable({name}, |n, window| {mutant}::Retransmit::new(n).with_window(window))",
+            boundary: boundary!((u32, u64) ReliableLink<String>, over FairLossLink<_>),
+            look: Look::Headers,
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "FIFO link",
@@ -51,13 +49,11 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Authenticated link",
         lesson: None,
         files: &["link/authenticated.rs"],
-        places: &[
-            Place {
-                module: "link/authenticated.rs",
-                scenario: "authenticated-link",
-                made_by: "authenticated::link({name}, |n, _| {mutant}::Authenticated::new(n, {mutant}::Key::new([7; 32])))",
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "link/authenticated.rs",
+            scenario: "authenticated-link",
+            made_by: "authenticated::link({name}, |n, _| {mutant}::Authenticated::new(n, {mutant}::Key::new([7; 32])))",
+            ..Place::USUAL
+        }],
     },
 ];

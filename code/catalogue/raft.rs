@@ -13,16 +13,14 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Raft",
         lesson: Some(Lesson::second_of("6.2")),
         files: &["raft/course/mod.rs"],
-        places: &[
-            Place {
-                module: "raft/course/mod.rs",
-                scenario: "raft",
-                made_by: "raft::replicated({name}, {mutant}::Raft::new)",
-                boundary: boundary!((u32) FifoTotalOrderBroadcast<String>, over FairLossLink<_>),
-                look: Look::Raft,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "raft/course/mod.rs",
+            scenario: "raft",
+            made_by: "raft::replicated({name}, {mutant}::Raft::new)",
+            boundary: boundary!((u32) FifoTotalOrderBroadcast<String>, over FairLossLink<_>),
+            look: Look::Raft,
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Raft in practice",
@@ -40,7 +38,9 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
                 module: "raft/beyond/mod.rs",
                 scenario: "raft-members",
                 made_by: "raft::members({name}, |n, members| {mutant}::Extended::new(n).with_members(members))",
-                for_project: Some("raft::snapshots({name}, |n, members| {mutant}::Extended::new(n).with_members(members))"),
+                for_project: Some(
+                    "raft::snapshots({name}, |n, members| {mutant}::Extended::new(n).with_members(members))",
+                ),
                 look: Look::Raft,
                 ..Place::USUAL
             },

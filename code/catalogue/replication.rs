@@ -7,36 +7,32 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Retries, idempotence and deduplication",
         lesson: Some(Lesson::first_of("5.1")),
         files: &["replication/retry.rs"],
-        places: &[
-            Place {
-                module: "replication/retry.rs",
-                scenario: "retry",
-                made_by: "stores::retry({name}, |servers, patience| {mutant}::Retry::new(servers, {mutant}::Semantics::ExactlyOnce, patience))",
-                boundary: boundary!(
-                    ([NodeId; 1], Time) distsys::service::likes::Likes,
-                    over FairLossLink<_>
-                ),
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/retry.rs",
+            scenario: "retry",
+            made_by: "stores::retry({name}, |servers, patience| {mutant}::Retry::new(servers, {mutant}::Semantics::ExactlyOnce, patience))",
+            boundary: boundary!(
+                ([NodeId; 1], Time) distsys::service::likes::Likes,
+                over FairLossLink<_>
+            ),
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Tombstones and anti-entropy",
         lesson: Some(Lesson::first_of("5.1")),
         files: &["replication/anti_entropy.rs"],
-        places: &[
-            Place {
-                module: "replication/anti_entropy.rs",
-                scenario: "anti-entropy",
-                made_by: "stores::last_writer({name}, {mutant}::AntiEntropy::<char, distsys::replication::LastWriterWins<u64>>::new)",
-                boundary: boundary!(
-                    (Vec<NodeId>, Time) SharedMap<char, Option<u64>>,
-                    over FairLossLink<_>
-                ),
-                look: Look::Store,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/anti_entropy.rs",
+            scenario: "anti-entropy",
+            made_by: "stores::last_writer({name}, {mutant}::AntiEntropy::<char, distsys::replication::LastWriterWins<u64>>::new)",
+            boundary: boundary!(
+                (Vec<NodeId>, Time) SharedMap<char, Option<u64>>,
+                over FairLossLink<_>
+            ),
+            look: Look::Store,
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Last-writer-wins and multi-value registers",
@@ -94,45 +90,39 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Primary and backup",
         lesson: Some(Lesson::first_of("5.3")),
         files: &["replication/primary_backup.rs"],
-        places: &[
-            Place {
-                module: "replication/primary_backup.rs",
-                scenario: "primary-backup",
-                made_by: "replicated::database({name}, {mutant}::PrimaryBackup::new)",
-                boundary: boundary!((NodeId, Vec<NodeId>) ReplicatedDatabase, over FifoLink<_>),
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/primary_backup.rs",
+            scenario: "primary-backup",
+            made_by: "replicated::database({name}, {mutant}::PrimaryBackup::new)",
+            boundary: boundary!((NodeId, Vec<NodeId>) ReplicatedDatabase, over FifoLink<_>),
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Compare-and-swap over total order broadcast",
         lesson: Some(Lesson::first_of("7.2")),
         files: &["replication/compare_and_swap.rs"],
-        places: &[
-            Place {
-                module: "replication/compare_and_swap.rs",
-                scenario: "compare-and-swap",
-                made_by: "registers::compare_and_swap({name}, {mutant}::CompareAndSwap::new)",
-                boundary: boundary!(() SwapRegisters<u64>, over TotalOrderBroadcast<_>),
-                look: Look::Register,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/compare_and_swap.rs",
+            scenario: "compare-and-swap",
+            made_by: "registers::compare_and_swap({name}, {mutant}::CompareAndSwap::new)",
+            boundary: boundary!(() SwapRegisters<u64>, over TotalOrderBroadcast<_>),
+            look: Look::Register,
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Local copies",
         lesson: None,
         files: &["replication/local_copy.rs"],
-        places: &[
-            Place {
-                module: "replication/local_copy.rs",
-                scenario: "local-copy",
-                made_by: "registers::copies({name}, {mutant}::LocalCopy::new)",
-                boundary: boundary!((u32) Registers<u64>, over ReliableLink<_>),
-                look: Look::Register,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/local_copy.rs",
+            scenario: "local-copy",
+            made_by: "registers::copies({name}, {mutant}::LocalCopy::new)",
+            boundary: boundary!((u32) Registers<u64>, over ReliableLink<_>),
+            look: Look::Register,
+            ..Place::USUAL
+        }],
     },
     Algorithm {
         title: "Machines whose updates commute",
@@ -163,15 +153,13 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "Key-value store on Raft",
         lesson: None,
         files: &["replication/key_value.rs"],
-        places: &[
-            Place {
-                module: "replication/key_value.rs",
-                scenario: "key-value",
-                made_by: "raft::store({name}, {mutant}::KeyValue::<u64>::new)",
-                boundary: boundary!((u64) Registers<u64>, over ReplicatedLog<_, _>),
-                look: Look::Raft,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "replication/key_value.rs",
+            scenario: "key-value",
+            made_by: "raft::store({name}, {mutant}::KeyValue::<u64>::new)",
+            boundary: boundary!((u64) Registers<u64>, over ReplicatedLog<_, _>),
+            look: Look::Raft,
+            ..Place::USUAL
+        }],
     },
 ];

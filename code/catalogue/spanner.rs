@@ -39,18 +39,16 @@ pub(crate) const ALGORITHMS: &[Algorithm] = &[
         title: "A small Spanner",
         lesson: None,
         files: &["spanner/small.rs"],
-        places: &[
-            Place {
-                module: "spanner/small.rs",
-                scenario: "small-spanner",
-                made_by: "spanner::small({name}, {mutant}::SmallSpanner::new)",
-                boundary: boundary!(
-                    () Transactions,
-                    over Shards<distsys::spanner::commands::Command>
-                ),
-                look: Look::Transaction,
-                ..Place::USUAL
-            },
-        ],
+        places: &[Place {
+            module: "spanner/small.rs",
+            scenario: "small-spanner",
+            made_by: "spanner::small({name}, {mutant}::SmallSpanner::new)",
+            boundary: boundary!(
+                () Transactions,
+                over Shards<distsys::spanner::commands::Command>
+            ),
+            look: Look::Transaction,
+            ..Place::USUAL
+        }],
     },
 ];

@@ -8,7 +8,6 @@ pub mod mutants;
 pub mod programs;
 pub mod strict;
 pub mod swarm;
-pub mod systems;
 
 /// The folder of the fuzz targets, a workspace of its own.
 pub mod fuzz {

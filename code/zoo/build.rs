@@ -13,7 +13,6 @@
 mod src {
     #[allow(unreachable_pub, reason = "the library exports it")]
     pub(crate) mod mutants;
-    pub(crate) mod originals;
 }
 
 use catalogue::Place;
@@ -33,12 +32,17 @@ fn make() -> Result<(), String> {
     println!("cargo::rerun-if-changed=src/mutants");
     let source = Path::new(&variable("CARGO_MANIFEST_DIR")?).join("../src/algorithms");
     let mut zoo = Zoo { out: PathBuf::from(variable("OUT_DIR")?), ..Zoo::default() };
-    if cfg!(feature = "cautious") {
-        zoo.originals = Some(read(Path::new("originals.txt"))?);
+    #[cfg(feature = "cautious")]
+    {
+        zoo.originals = stamp::Stamp::parse(&read(Path::new("originals.txt"))?);
     }
+    let mut modules = BTreeMap::new();
     for (number, topic, mutant) in numbered().filter(|(_, topic, mutant)| is_wanted(topic, mutant))
     {
-        zoo.add(number, topic, mutant, &Module::read(&source, mutant.module)?)?;
+        if !modules.contains_key(mutant.module) {
+            modules.insert(mutant.module, Module::read(&source, mutant.module)?);
+        }
+        zoo.add(number, topic, mutant, &modules[mutant.module])?;
     }
     zoo.write()
 }
@@ -47,8 +51,9 @@ fn make() -> Result<(), String> {
 #[derive(Default)]
 struct Zoo {
     out: PathBuf,
-    /// The text of `originals.txt`, if edited modules get no mutants.
-    originals: Option<String>,
+    /// The stamp of the library, if edited modules get no mutants.
+    #[cfg(feature = "cautious")]
+    originals: stamp::Stamp,
     /// Declarations of modules that belong to a single mutant.
     modules: String,
     /// Those that many share.
@@ -96,8 +101,10 @@ impl Zoo {
     }
 
     /// Returns the place of the text that the mutant changes, or why it is left out.
+    #[cfg_attr(not(feature = "cautious"), expect(clippy::unused_self, reason = "no stamp"))]
     fn place_of(&self, mutant: &Mutant, module: &Module) -> Result<Range<usize>, String> {
-        if self.originals.as_ref().is_some_and(|all| module.is_edited(mutant.module, all)) {
+        #[cfg(feature = "cautious")]
+        if module.is_edited(mutant.module, &self.originals) {
             let why = "its algorithm has been edited since code/zoo/originals.txt was written";
             return Err(format!("the mutant {} is left out, because {why}", mutant.name));
         }
@@ -267,11 +274,11 @@ impl Module {
     }
 
     /// Whether one of its files differs from the `originals`. `path` is that of any of them.
-    fn is_edited(&self, path: &str, originals: &str) -> bool {
+    #[cfg(feature = "cautious")]
+    fn is_edited(&self, path: &str, originals: &stamp::Stamp) -> bool {
         let folder = path.trim_end_matches(file_name(path));
-        self.files.iter().any(|(file, text)| {
-            !originals.contains(&src::originals::line(&format!("algorithms/{folder}{file}"), text))
-        })
+        let mut files = self.files.iter();
+        files.any(|(file, text)| originals.is_edited(&format!("algorithms/{folder}{file}"), text))
     }
 
     /// The text of the file of that path.

@@ -4,7 +4,7 @@
 mod compare_and_swap;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::{definitions, drawn};
+use distsys::scenarios::definitions;
 use distsys::*;
 
 fn main() {
@@ -12,10 +12,5 @@ fn main() {
         let nodes = vec![compare_and_swap::CompareAndSwap::new(); n as usize];
         Setup::over(ideal::total_order_broadcast(), seed, nodes)
     };
-    Harness::of(definitions::compare_and_swap())
-        .runs(20, "random requests, and nothing goes wrong", move |seed| {
-            nodes(2, seed).with_drawn(drawn::swaps)
-        })
-        .drawn_runs(200, nodes)
-        .check();
+    Harness::of(definitions::compare_and_swap()).usual_runs(nodes).check();
 }

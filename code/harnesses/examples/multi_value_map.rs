@@ -4,7 +4,7 @@
 mod multi_value_map;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::{definitions, drawn};
+use distsys::scenarios::definitions;
 use distsys::*;
 
 fn main() {
@@ -12,10 +12,5 @@ fn main() {
         let nodes = vec![multi_value_map::MultiValueMap::new(); n as usize];
         Setup::over(ideal::causal_broadcast(), seed, nodes).with_own_messages_at_once()
     };
-    Harness::of(definitions::multi_value_map())
-        .runs(20, "random requests, and nothing goes wrong", move |seed| {
-            nodes(2, seed).with_drawn(drawn::map)
-        })
-        .drawn_runs(200, nodes)
-        .check();
+    Harness::of(definitions::multi_value_map()).usual_runs(nodes).check();
 }

@@ -4,7 +4,7 @@
 mod state_map;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::{definitions, drawn};
+use distsys::scenarios::definitions;
 use distsys::*;
 
 fn main() {
@@ -12,10 +12,5 @@ fn main() {
         let nodes = vec![state_map::StateMap::new(); n as usize];
         Setup::over(ideal::reliable_broadcast(), seed, nodes)
     };
-    Harness::of(definitions::state_map())
-        .runs(20, "random requests, and nothing goes wrong", move |seed| {
-            nodes(2, seed).with_drawn(drawn::map)
-        })
-        .drawn_runs(200, nodes)
-        .check();
+    Harness::of(definitions::state_map()).usual_runs(nodes).check();
 }

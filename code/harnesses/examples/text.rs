@@ -7,7 +7,7 @@ mod text;
 mod edits;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::{definitions, drawn};
+use distsys::scenarios::definitions;
 use distsys::*;
 use edits::replace_and_delete;
 
@@ -20,9 +20,6 @@ fn main() {
         .runs(3, "A replaces a character while B deletes it", move |seed| {
             nodes(2, seed).with_requests(replace_and_delete())
         })
-        .runs(20, "random requests, and nothing goes wrong", move |seed| {
-            nodes(2, seed).with_drawn(drawn::edits)
-        })
-        .drawn_runs(200, nodes)
+        .usual_runs(nodes)
         .check();
 }

@@ -7,7 +7,7 @@ mod operation;
 mod server_order;
 
 use distsys::harness::{Harness, Setup, ideal};
-use distsys::scenarios::{definitions, drawn};
+use distsys::scenarios::definitions;
 use distsys::*;
 
 /// Makes `server_order` use the operations above in place of the library's.
@@ -20,10 +20,5 @@ fn main() {
         let nodes = vec![server_order::ServerOrder::new(n); n as usize];
         Setup::over(ideal::total_order_broadcast(), seed, nodes)
     };
-    Harness::of(definitions::transformation())
-        .runs(20, "random requests, and nothing goes wrong", move |seed| {
-            nodes(2, seed).with_drawn(drawn::edits)
-        })
-        .drawn_runs(200, nodes)
-        .check();
+    Harness::of(definitions::transformation()).usual_runs(nodes).check();
 }

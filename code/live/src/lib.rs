@@ -1,7 +1,7 @@
 //! Shows the nodes of a project in the browser: the stage of the live labs, served on 127.0.0.1.
 //!
 //! The page uses the scripts of the notebook. There they ask a WebAssembly module; here they ask
-//! this program (`src/lab/program.js`), with the same questions and answers. The nodes run in a process of
+//! this program (`code/web/lab/program.js`), with the same questions and answers. The nodes run in a process of
 //! their own (`engine.rs`), because unfinished code may loop forever.
 
 #[cfg(not(target_family = "wasm"))]

@@ -12,7 +12,7 @@ const CODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// Folders in addresses, and the corresponding folders below `code/`.
 const FOLDERS: [(&str, &str); 3] =
-    [("lab", "../src/lab"), ("theme", "live/theme"), ("page", "live/page")];
+    [("lab", "web/lab"), ("theme", "web/theme"), ("page", "live/page")];
 
 /// Content security policy of the page.
 pub(crate) const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; \

@@ -5,16 +5,27 @@ use figures::Style;
 use figures::spelled::Speller;
 use simulator::printed::{Form, Printed, satisfies};
 use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 thread_local! {
     /// The names of the nodes, which neither a style's `label` nor `Debug` can capture. Each test has its own thread.
     static NAMES: Cell<&'static [&'static str]> = const { Cell::new(&[]) };
+    /// The labels that were made with these names. Raft's facts ask for its whole log after every event.
+    static KNOWN: Cell<BTreeMap<String, String>> = const { Cell::new(BTreeMap::new()) };
+}
+
+/// The number of labels after which all are forgotten, so that a long search does not fill the memory.
+const MOST_KNOWN: usize = 10_000;
+
+fn set_names(names: &'static [&'static str]) {
+    NAMES.set(names);
+    KNOWN.take();
 }
 
 /// Returns the style for nodes with these names, which all labels on this thread use from now on.
 pub(crate) fn style(names: &'static [&'static str]) -> Style {
-    NAMES.set(names);
+    set_names(names);
     let names = names.iter().map(ToString::to_string).collect();
     Style { names, label, quiet: is_quiet, ..Style::default() }
 }
@@ -22,13 +33,23 @@ pub(crate) fn style(names: &'static [&'static str]) -> Style {
 /// Lets the labels keep their letters if this value has a letter that is no node, such as `Row::B`.
 pub fn mind(value: &impl Debug) {
     if has_other_letters(value, NAMES.get()) {
-        NAMES.set(&[]);
+        set_names(&[]);
     }
 }
 
 /// Returns the label of a value. Structs keep the names of their fields, and inner values keep their brackets:
 /// `accept Ballot(1, 0), 7`.
 pub fn label(printed: &str) -> String {
+    let mut known = KNOWN.take();
+    if known.len() == MOST_KNOWN {
+        known.clear();
+    }
+    let label = known.entry(printed.to_owned()).or_insert_with(|| new_label(printed)).clone();
+    KNOWN.set(known);
+    label
+}
+
+fn new_label(printed: &str) -> String {
     let rename = |text: &str| named(text, NAMES.get());
     let Ok(value) = Printed::parse(printed) else { return figures::label(&rename(printed)) };
     let mut outermost = &value;

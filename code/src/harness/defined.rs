@@ -9,6 +9,10 @@ use std::rc::Rc;
 /// Drawn runs are followed by one adversarial run for every so many of them.
 const RUNS_PER_ADVERSARIAL: u64 = 4;
 
+/// The numbers of the usual runs without faults, and with them.
+const CALM_RUNS: u64 = 20;
+const DRAWN_RUNS: u64 = 200;
+
 impl<N: Node> Harness<N> {
     /// Creates a harness with all guarantees of a definition, and no runs yet. A page draws the runs with the labels of the
     /// scenario of that name, and `cargo book serve` judges an edit in it.
@@ -31,6 +35,29 @@ impl<N: Node> Harness<N> {
     pub fn without_scenario(mut self) -> Self {
         self.report.scenario = None;
         self
+    }
+
+    /// Adds all the runs that follow from the definition: a few of its workload on the fewest nodes without faults, and then
+    /// [drawn ones](Harness::drawn_runs). Most algorithms need no others. `nodes` gets the number of nodes and the seed.
+    ///
+    /// # Panics
+    ///
+    /// Unless [`Harness::of`] has made the harness.
+    #[track_caller]
+    pub fn usual_runs(self, nodes: impl Fn(u32, u64) -> Setup<N> + Clone + 'static) -> Self {
+        let definition = self.definition.as_ref().expect("the usual runs need `Harness::of`");
+        let (workload, calm) = (definition.workload.clone(), nodes.clone());
+        // A single node would send nothing.
+        let size = definition.setting.fewest.max(2);
+        let about = match workload {
+            Some(_) => "random requests, and nothing goes wrong",
+            None => "nothing goes wrong",
+        };
+        let setup = move |seed| match &workload {
+            Some(draw) => calm(size, seed).with_requests(draw(size, seed)),
+            None => calm(size, seed),
+        };
+        self.runs(CALM_RUNS, about, setup).drawn_runs(DRAWN_RUNS, nodes)
     }
 
     /// Adds `count` runs in which the generator draws any faults that the definition allows, and a quarter as many with

@@ -2,15 +2,15 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Causal, Direct, Eager, Fifo, LamportOrder, Leader, Named, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::layer::{Layer, NodeId, Service, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Deliver};
 use distsys::spec::{causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{ends_with, explore};
 use tests::golden;
-use tests::systems::{ends_with, explore};
 
 /// A broadcast of letters that can be explored.
 trait Letters: Service<Request = Broadcast<char>, Indication = Deliver<char>> {}

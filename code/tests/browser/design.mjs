@@ -228,6 +228,6 @@ export async function testDesign({ root, open, test, each, barriers }) {
         assert.match(await head(""), /og:title" content="2\.4\.1 FIFO links">\s*<meta property="og:description" content="One of our shop/);
         assert.match(await head("../index.html"), /og:description" content="An unofficial companion/);
         const icon = await page.locator("link[rel=icon]").getAttribute("href");
-        assert.equal(await get(icon ?? ""), readFileSync(join(root, "code/tools/book/theme/favicon.svg"), "utf8"));
+        assert.equal(await get(icon ?? ""), readFileSync(join(root, "code/web/theme/favicon.svg"), "utf8"));
     });
 }

@@ -1,4 +1,4 @@
-// What the scripts in src/edit use of highlight.js, which mdBook ships, and of tools/snippets/src/run.js.
+// What the scripts in code/web/edit use of highlight.js, which mdBook ships, and of tools/snippets/src/run.js.
 
 declare const hljs: { highlightBlock(code: HTMLElement): void };
 

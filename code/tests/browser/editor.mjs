@@ -188,7 +188,7 @@ async function testLinks({ open, test }) {
     });
 
     await test("editor: any text survives a link, and a link that is cut short or too large is refused", async () => {
-        const scripts = `${source("edit/libraries.js")}\n${source("edit/links.js")}\nEditLink`;
+        const scripts = `${source("../code/web/edit/libraries.js")}\n${source("../code/web/edit/links.js")}\nEditLink`;
         const links = runInNewContext(scripts, { atob, btoa, TextDecoder, TextEncoder, URLSearchParams });
         const pieces = ["fn ", "\n", "ü", "🦀", "\ud800", '"', "\\", "&code=", "#", "%", "\0"];
         let seed = 1;

@@ -9,15 +9,15 @@ const EXEMPT = [
     "code/tests/browser/{bench,chromium,labs,own-nodes,playground,published,review,test,traces}.mjs",
     "code/tools/snippets/src/run.js",
     "code/tools/book/src/serve/page.js",
-    "code/tools/book/theme/{a11y,moved,progress}.js",
-    "code/live/theme/runs.js",
+    "code/web/theme/{a11y,moved,progress}.js",
+    "code/web/theme/runs.js",
     "code/live/page/page.js",
-    "src/lab/{dom,editors,engine,explorer,guess,hands,hunt,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
-    "src/lab/generated/",
-    "code/live/judge/recorded/",
-    "src/search/minisearch.js",
-    "src/edit/libraries.js",
-    "src/review/{file,fresh,fsrs,load,review,schedule}.js",
+    "code/web/lab/{dom,editors,engine,explorer,guess,hands,hunt,lab,load,panels,picture,puzzle,stage,start,steps,unpack}.js",
+    "code/web/lab/generated/",
+    "code/web/judge/recorded/",
+    "code/web/search/minisearch.js",
+    "code/web/edit/libraries.js",
+    "code/web/review/{file,fresh,fsrs,load,review,schedule}.js",
 ];
 
 export default [

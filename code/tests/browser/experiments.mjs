@@ -30,7 +30,7 @@ impl<M: Value> Layer for Fifo<M> {
     }
     fn on_recovery(new: Self, (): (), _: &mut Context<Self>) -> Self { new }
 }`;
-const source = (name) => readFileSync(new URL(`../../../src/edit/${name}.js`, import.meta.url), "utf8");
+const source = (name) => readFileSync(new URL(`../../web/edit/${name}.js`, import.meta.url), "utf8");
 
 /** Presses a button, and waits for the report and its picture. */
 async function awaited(box, name) {

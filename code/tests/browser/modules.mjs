@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 
 /** @param {string} name */
-const script = (name) => readFileSync(new URL(`../../../src/lab/${name}.js`, import.meta.url), "utf8");
+const script = (name) => readFileSync(new URL(`../../web/lab/${name}.js`, import.meta.url), "utf8");
 const { LabEngine, labModule } = Function(`${script("unpack")}${script("engine")}return { LabEngine, labModule };`)();
 
 export { LabEngine };

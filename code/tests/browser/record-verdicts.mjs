@@ -7,7 +7,7 @@ import { judged } from "./judged-edits.mjs";
 import { shownReport, untruths } from "./report-truth.mjs";
 import { judgingPage, mutantsAsEdits, ROOT } from "./suggested-edits.mjs";
 
-const FOLDER = join(ROOT, "code/live/judge/recorded");
+const FOLDER = join(ROOT, "code/web/judge/recorded");
 const { SITE: site = "", BLESS: isWriting } = process.env;
 const { browser, page, programs } = await judgingPage(site);
 

@@ -1,4 +1,4 @@
-// What lies between a program and its report (src/edit/judge.js, src/edit/report.js).
+// What lies between a program and its report (code/web/edit/judge.js, code/web/edit/report.js).
 
 /** How a snippet or a program has ended, according to tools/snippets/src/run.js. */
 interface Execution {
@@ -20,7 +20,7 @@ interface ProgramEnding {
     reason?: string;
 }
 
-/** A row in a report's list of events (src/edit/report-events.js). */
+/** A row in a report's list of events (code/web/edit/report-events.js). */
 interface ReportedEvent {
     time: string;
     says: string;

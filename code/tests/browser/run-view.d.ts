@@ -1,4 +1,4 @@
-// Types of the view of a judged run (src/edit/run-view.js).
+// Types of the view of a judged run (code/web/edit/run-view.js).
 
 /** The viewer's answer to `Open`, as code/live/viewer/src/run.rs defines it. */
 interface RunOverview {

@@ -1,4 +1,4 @@
-// Types of the scripts in src/lab/topics, each of which draws and narrates one algorithm.
+// Types of the scripts in code/web/lab/topics, each of which draws and narrates one algorithm.
 
 /** A record of the trace. */
 interface LabEvent {

@@ -59,7 +59,7 @@ export async function testTypography({ open, test, each }) {
     await test("a solution in a callout is no part of the question", async () => {
         const { page } = await open("glossary");
         await page.setContent("<main><h3 id='exercise-23'></h3><p>Why?</p><blockquote><details>Because.</details></blockquote></main>");
-        await page.evaluate(readFileSync(new URL("../../tools/book/theme/exercises.js", import.meta.url), "utf8"));
+        await page.evaluate(readFileSync(new URL("../../web/theme/exercises.js", import.meta.url), "utf8"));
         assert.equal(await page.locator(".task").textContent(), "Why?");
     });
 

@@ -1,4 +1,4 @@
-// What a judge says about a reader's code. All judges give this, and one report shows it (src/edit/report.js).
+// What a judge says about a reader's code. All judges give this, and one report shows it (code/web/edit/report.js).
 // A Rust program prints it as one line: `@verdict ` and then the JSON. Texts are plain, with code in backticks.
 
 interface Verdict {
@@ -38,7 +38,7 @@ interface Verdict {
     replay?: [scenario: number, run: string];
 }
 
-/** A program names lines of the joined file and no tab. The page translates them (src/edit/program.js). */
+/** A program names lines of the joined file and no tab. The page translates them (code/web/edit/program.js). */
 interface CodePlace {
     tab?: string;
     line: number;

@@ -3,7 +3,6 @@
 use crate::doubts::Doubts;
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, Leader, NobodyCrashes, SeqNo};
-use distsys::check::{Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::commit::{FaultTolerantCommit, TwoPhaseCommit};
 use distsys::draw::Style;
 use distsys::draw::annotations::{Annotations, Events};
@@ -17,8 +16,9 @@ use distsys::service::*;
 use distsys::sim::{Network, Text, Trace, What, World};
 use distsys::spec::atomic_commit;
 use distsys::stack::Stack;
+use model_checker::{Explorable, Explored, GlobalState, Goals, Packets};
+use model_checks::{ends_with, explore, search};
 use std::collections::BTreeMap;
-use tests::systems::{ends_with, explore, search};
 use tests::{effort, golden};
 
 /// Returns a system in which A begins a transaction at all nodes except the first `without`, and

@@ -1,6 +1,5 @@
 //! Locks with leases, and clients that repeat their requests.
 
-use distsys::check::{Explored, Packets};
 use distsys::commit::workspace::LEASE;
 use distsys::commit::{TwoPhaseCommit, Workspace};
 use distsys::layer::names::{A, B, C};
@@ -8,6 +7,7 @@ use distsys::layer::{MILLIS, NodeId};
 use distsys::service::{CommitEvent, CommitRequest, Transaction, Write};
 use distsys::sim::{Fault, Network, World};
 use distsys::spec::atomic_commit;
+use model_checker::{Explored, Packets};
 
 const X: Write = Write { key: 'x', value: 1 };
 

@@ -2,7 +2,6 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Direct, Fifo, LamportOrder, Leader, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::consensus::{FromTotalOrder, ToTotalOrder};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
@@ -10,8 +9,9 @@ use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Consensus, FifoTotalOrderBroadcast, Propose};
 use distsys::spec::{consensus, fifo_broadcast, reliable_broadcast, total_order};
 use distsys::stack::Stack;
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{ends_with, explore};
 use tests::golden;
-use tests::systems::{ends_with, explore};
 
 type FifoStack<M> =
     Stack<Fifo<M>, Stack<NobodyCrashes<(M, u64)>, Stack<Direct<(M, u64)>, link::Direct<(M, u64)>>>>;

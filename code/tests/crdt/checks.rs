@@ -1,14 +1,14 @@
 //! Small systems explored exhaustively, with every order of changes and deliveries.
 
 use distsys::broadcast::Causal;
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::{Fugue, MultiValueMap, OperationMap, StateMap, Text};
 use distsys::layer::{Layer, NodeId};
 use distsys::node::names::{A, B};
 use distsys::service::{Edit, MapRequest, SharedMap};
 use distsys::spec::{shared_map, shared_text};
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{direct, editing, ends_with, explore, unfailing};
 use tests::golden;
-use tests::systems::{direct, editing, ends_with, explore, unfailing};
 
 type Map = SharedMap<char, u32>;
 

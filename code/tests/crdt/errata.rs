@@ -2,7 +2,6 @@
 //! the same runs.
 
 use distsys::broadcast::{Causal, Direct, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::crdt::Text;
 use distsys::draw::Style;
 use distsys::draw::annotations::{Annotations, Events};
@@ -14,8 +13,9 @@ use distsys::node::names::{A, B};
 use distsys::service::{Edit, SharedText};
 use distsys::sim::{Network, Node, Script, Trace, World};
 use distsys::spec::shared_text;
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{ends_with, explore};
 use tests::golden;
-use tests::systems::{ends_with, explore};
 use zoo::broken::text_as_in_the_lecture as literal;
 
 type Request = (NodeId, u64, Edit);

@@ -5,8 +5,8 @@ use distsys::crdt::state_map::{Values, merge};
 use distsys::crdt::{MultiValueMap, OperationMap, StateMap};
 use distsys::layer::Layer;
 use distsys::node::NodeId;
+use model_checks::unfailing;
 use tests::maps::assert_last_sets_win;
-use tests::systems::unfailing;
 
 /// Returns all states in which each of two keys is absent or was last set with one of three
 /// timestamps. Each timestamp has one value.

@@ -5,7 +5,6 @@
 
 mod ping;
 
-use distsys::check::{Bound, Explored, GlobalState, Packets};
 use distsys::detector::Heartbeats;
 use distsys::detector::heartbeat::Heartbeat;
 use distsys::draw::annotations::{Annotations, Events};
@@ -19,8 +18,9 @@ use distsys::sim::{
 };
 use distsys::spec::failure_detector;
 use distsys::stack::Stack;
+use model_checker::{Bound, Explored, GlobalState, Packets};
+use model_checks::{findings, search};
 use tests::golden;
-use tests::systems::{findings, search};
 
 type Detector = Stack<Heartbeats, Direct<Heartbeat>>;
 

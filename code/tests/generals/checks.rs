@@ -1,14 +1,14 @@
 //! The shop and the payments service, explored exhaustively over links that lose, duplicate and
 //! reorder packets.
 
-use distsys::check::{Bounds, Explorable, Explored, GlobalState};
 use distsys::generals::sale::{PAYMENTS, SHOP, Trade};
 use distsys::generals::{Done, Order, Sale};
 use distsys::layer::Layer;
 use distsys::sim::trace::What;
 use distsys::spec::sale;
+use model_checker::{Bounds, Explorable, Explored, GlobalState};
+use model_checks::{assert_proved, ends_in, ends_with, search};
 use tests::golden;
-use tests::systems::{assert_proved, ends_in, ends_with, search};
 use zoo::broken::{sale_charges_again, sale_forgets_the_refund, sale_just_gives_up};
 
 /// Returns a system with one order, of goods that may turn out to be sold out.

@@ -1,6 +1,5 @@
 //! Links, plain and authenticated, on a network that an adversary controls.
 
-use distsys::check::{Bounds, Envelope, Explorable, Explored, GlobalState, Report};
 use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::{Layers, Style};
 use distsys::layer::names::{A, B, C};
@@ -14,8 +13,9 @@ use distsys::sim::adversary::{Adversary, InFlight};
 use distsys::sim::random::Draws;
 use distsys::sim::{Fate, Forgery, Forging, Network, Node, PacketId, Rate, Script, Trace, World};
 use distsys::spec::{fair_loss_link, fifo_link, reliable_link};
+use model_checker::{Bounds, Envelope, Explorable, Explored, GlobalState, Report};
+use model_checks::{assert_proved, limited};
 use tests::golden;
-use tests::systems::{assert_proved, limited};
 
 /// Adversary that delivers a changed packet, a copy in C's name, and the original twice.
 #[derive(Clone, Debug)]

@@ -1,11 +1,11 @@
 //! The model checker finds the mutants of the FIFO link. The tests of `model_checker` explore the original.
 
-use distsys::check::Explored;
 use distsys::layer::Layer;
 use distsys::layer::names::{A, B};
 use distsys::link::Retransmit;
 use distsys::service::SendTo;
 use distsys::spec::{fifo_link, reliable_link};
+use model_checker::Explored;
 
 /// Returns the length of the shortest run with two messages in which the mutant `$mutant` of the FIFO link breaks the
 /// property, after the simulator has confirmed the run.

@@ -4,13 +4,13 @@
 //! [edited], searches are bounded, and what they leave undecided is no failure.
 
 use distsys::broadcast::{Direct, NobodyCrashes};
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Order, Packets, Report};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
 use distsys::service::{Edit, SharedText};
 use distsys::sim::Trace;
 use distsys::spec::shared_text;
 use distsys::stack::Stack;
+use model_checker::{Bound, Explorable, Explored, GlobalState, Order, Packets, Report};
 use std::cell::Cell;
 use support::effort::edited;
 use support::golden::pin;

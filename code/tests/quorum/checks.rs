@@ -1,12 +1,12 @@
 //! Small systems of quorums, explored exhaustively.
 
-use distsys::check::{Explored, GlobalState, Packets};
 use distsys::node::names::{A, B};
 use distsys::quorum::Quorum;
 use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
 use distsys::sim::What;
 use distsys::spec::quorums::read_after_write;
-use tests::systems::explore;
+use model_checker::{Explored, GlobalState, Packets};
+use model_checks::explore;
 use tests::{effort, golden};
 
 /// Returns a system of two replicas in which A sets x and gets it. If `b_sets`, B sets x too.

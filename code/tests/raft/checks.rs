@@ -1,6 +1,5 @@
 //! Small systems with client requests, crashes and recovery, explored exhaustively.
 
-use distsys::check::{Bound, Bounds, Explorable, Explored, GlobalState, Goals, Order, Report};
 use distsys::draw::logs::Log;
 use distsys::facts::Fact;
 use distsys::layer::{Layer, NodeId};
@@ -8,7 +7,8 @@ use distsys::node::names::A;
 use distsys::raft::course::Raft;
 use distsys::service::{Broadcast, FifoTotalOrderBroadcast};
 use distsys::spec::{reliable_broadcast, total_order};
-use tests::systems::{assert_holds, explore_up_to, limited, search};
+use model_checker::{Bound, Bounds, Explorable, Explored, GlobalState, Goals, Order, Report};
+use model_checks::{assert_holds, explore_up_to, limited, search};
 use tests::{effort, golden};
 use zoo::broken::raft_vote_in_memory;
 

@@ -1,6 +1,5 @@
 //! Changes of the members together with snapshots, under the search in rounds and the model checker.
 
-use distsys::check::{Bounds, Explorable, Explored, GlobalState, Goals, Order};
 use distsys::draw::logs::Log;
 use distsys::facts::Fact;
 use distsys::layer::{Layer, NodeId};
@@ -11,8 +10,9 @@ use distsys::search::Rounds;
 use distsys::service::{LogCall, LogEvent, MemberChange, ReplicatedLog};
 use distsys::sim::What;
 use distsys::spec::replicated_log;
+use model_checker::{Bounds, Explorable, Explored, GlobalState, Goals, Order};
+use model_checks::{assert_holds, search};
 use tests::strict::Strict;
-use tests::systems::{assert_holds, search};
 use tests::{effort, mutants};
 use zoo::Mutant;
 use zoo::broken::raft_old_members_commit;

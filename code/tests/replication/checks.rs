@@ -2,7 +2,6 @@
 
 use distsys::beside::Beside;
 use distsys::broadcast::{Causal, Direct, Fifo, LamportOrder, Leader, NobodyCrashes};
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::layer::{Layer, NodeId, Value};
 use distsys::link;
 use distsys::node::names::{A, B, C, D};
@@ -14,8 +13,9 @@ use distsys::service::{Invoke, Machine, OpId, Perform, ReplicatedState, SwapOp, 
 use distsys::sim::What;
 use distsys::spec::{registers, replicated_database, replicated_state};
 use distsys::stack::Stack;
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{assert_holds, ends_with, explore, search};
 use tests::golden;
-use tests::systems::{assert_holds, ends_with, explore, search};
 
 type Reliable<M> = Stack<NobodyCrashes<M>, Stack<Direct<M>, link::Direct<M>>>;
 type FifoStack<M> = Stack<Fifo<M>, Reliable<(M, u64)>>;
@@ -106,7 +106,7 @@ fn a_highest_number_may_be_lost_and_repeated() {
         replicated_state::same_updates_same_state(&now.seen).is_ok()
     });
     let report =
-        search(system.bounded(distsys::check::Bounds { steps: Some(9), ..Default::default() }));
+        search(system.bounded(model_checker::Bounds { steps: Some(9), ..Default::default() }));
     assert_holds(&report);
     golden::pin(report.situations, 1_023);
 }

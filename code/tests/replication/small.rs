@@ -1,7 +1,6 @@
 //! Small systems for section 5.1, explored exhaustively: retried requests, and a store whose
 //! records have timestamps and tombstones.
 
-use distsys::check::{Bounds, Explored, GlobalState, Report};
 use distsys::layer::MILLIS;
 use distsys::node::names::{A, B};
 use distsys::replication::AntiEntropy;
@@ -12,7 +11,8 @@ use distsys::service::MapRequest;
 use distsys::service::likes::{Act, LikesEvent};
 use distsys::sim::What;
 use distsys::spec::{likes, shared_map};
-use tests::systems::{assert_proved, ends_with, search};
+use model_checker::{Bounds, Explored, GlobalState, Report};
+use model_checks::{assert_proved, ends_with, search};
 use tests::{effort, golden};
 
 /// Explores a system in which B asks A for two increments. Both nodes may crash once, and packets

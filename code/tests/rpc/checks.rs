@@ -1,6 +1,5 @@
 //! Every run of a small system.
 
-use distsys::check::{Explorable, Explored, GlobalState, Packets};
 use distsys::layer::*;
 use distsys::node::names::{A, B};
 use distsys::rpc::{Dedup, Rpc, Stub, Typed};
@@ -9,8 +8,9 @@ use distsys::service::{AtMostOnce, Call, CallEvent, OpId, RemoteCall, RequestRes
 use distsys::sim::What;
 use distsys::spec::rpc;
 use distsys::stack::Stack;
+use model_checker::{Explorable, Explored, GlobalState, Packets};
+use model_checks::{ends_with, explore};
 use tests::golden;
-use tests::systems::{ends_with, explore};
 
 type Calls = RemoteCall<String, u64>;
 type Plain = Stack<Stub<Till, Typed>, Rpc<String, u64>>;

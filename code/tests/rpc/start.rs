@@ -129,5 +129,5 @@ fn recorded_the_first_page_has_the_run_of_every_choice() {
     let text = format!(
         "// Made by `cargo book bless`: the runs of the first page.\nObject.assign(globalThis, {{ labStart: {runs} }});\n"
     );
-    golden::check("../../../src/lab/generated/start-runs.js", &text);
+    golden::check("../../web/lab/generated/start-runs.js", &text);
 }

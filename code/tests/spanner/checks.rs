@@ -3,7 +3,6 @@
 
 use crate::places::Places;
 use distsys::beside::Beside;
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::layer::names::{A, B};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::link::Direct;
@@ -12,8 +11,9 @@ use distsys::sim::What;
 use distsys::sim::clock::LocalClock;
 use distsys::spanner::{CommitWait, SmallSpanner};
 use distsys::spec::transactions;
+use model_checker::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
+use model_checks::explore_up_to;
 use tests::golden;
-use tests::systems::explore_up_to;
 
 fn update(reads: &[Key], writes: &[Key], value: u64) -> Tx {
     let writes = writes.iter().map(|key| (*key, value)).collect();

@@ -13,8 +13,7 @@ use std::panic::Location;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use snapbox::Data;
-use snapbox::report::{Palette, write_diff};
+use similar::{Algorithm, DiffTag, capture_diff_slices};
 use walkdir::WalkDir;
 
 use crate::effort::edited;
@@ -83,15 +82,19 @@ fn difference(path: &Path, actual: &str) -> Option<String> {
         Ok(text) => text.replace("\r\n", "\n"),
         Err(error) => return Some(format!("cannot be read: {error}")),
     };
-    (expected != actual).then(|| {
-        let (expected, actual) = (Data::text(expected), Data::text(actual));
-        let mut diff = "differs:
-"
-        .to_owned();
-        write_diff(&mut diff, &expected, &actual, None, None, Palette::plain())
-            .expect("a string can be written");
-        diff
-    })
+    if expected == actual {
+        return None;
+    }
+    let old: Vec<_> = expected.split('\n').collect();
+    let new: Vec<_> = actual.split('\n').collect();
+    let mut report = "differs:\n".to_owned();
+    let changes = capture_diff_slices(Algorithm::Myers, &old, &new);
+    for change in changes.iter().filter(|change| change.tag() != DiffTag::Equal) {
+        report += &format!("line {}:\n", change.old_range().start + 1);
+        report.extend(old[change.old_range()].iter().flat_map(|line| ["- ", line, "\n"]));
+        report.extend(new[change.new_range()].iter().flat_map(|line| ["+ ", line, "\n"]));
+    }
+    Some(report)
 }
 
 /// Replaces the file atomically, because other tests may be reading it.

@@ -5,8 +5,8 @@ use distsys::layer::Layer;
 use distsys::node::names::{A, B};
 use distsys::service::Edit;
 use distsys::transform::ServerOrder;
+use model_checks::{editing, explore, unfailing};
 use tests::golden;
-use tests::systems::{editing, explore, unfailing};
 
 #[test]
 fn operational_transformation_converges_in_every_order() {

@@ -6,7 +6,7 @@ use distsys::layer::names::{A, B, C};
 use distsys::service::Edit;
 use distsys::sim::World;
 use distsys::transform::ServerOrder;
-use tests::systems::unfailing;
+use model_checks::unfailing;
 
 #[test]
 fn recorded_insertions_around_a_deleted_character_change_places() {

@@ -2,7 +2,7 @@
 // The page for printing: lets the reader leave parts out, and opens the print dialogue. print.html#course starts without the manuals.
 
 (() => {
-    /** The key of the switch in tools/book/theme/lectures.js. */
+    /** The key of the switch in web/theme/lectures.js. */
     const KEY = "notebook-course-only";
     const choices = Object.assign(document.createElement("p"), { className: "choices" });
     document.querySelector("header")?.append(choices);

@@ -1,4 +1,4 @@
-// Shows the results of /src/search below mdBook's search bar. mdBook's own index is empty (book.toml), so it finds nothing itself.
+// Shows the results of /code/web/search below mdBook's search bar. mdBook's own index is empty (book.toml), so it finds nothing itself.
 /* global SearchFinder, elasticlunr, notebookCards, notebookProse, path_to_root, searchEntries */
 
 (() => {

@@ -1,15 +1,12 @@
-//! The form in which results are stored: each text follows its length. The first page waits until this package is
-//! compiled, so it is neither optimised nor has `serde_derive`, and JSON would take longer to read than most results
+//! The form in which results are stored: each text follows its length. The first page waits until the tools are
+//! compiled, so they are neither optimised nor have `serde_derive`, and JSON would take longer to read than most results
 //! take to make. Only the program that wrote a result reads it, so the form has no version.
 
-use std::collections::BTreeSet;
-
-use notes::problem::Problem;
-
-use super::Input;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A value that the cache can keep.
-pub(crate) trait Kept: Sized {
+pub trait Kept: Sized {
+    /// Appends the value to a text.
     fn write(&self, text: &mut String);
 
     /// Takes a value from the start of a text. Returns `None` if the text is damaged.
@@ -17,22 +14,20 @@ pub(crate) trait Kept: Sized {
 }
 
 /// Implements [`Kept`] for a struct with these fields.
+#[macro_export]
 macro_rules! kept {
     ($name:ident { $($field:ident),* }) => {
-        impl $crate::cache::Kept for $name {
+        impl $crate::Kept for $name {
             fn write(&self, text: &mut String) {
-                $(self.$field.write(text);)*
+                $($crate::Kept::write(&self.$field, text);)*
             }
 
             fn read(text: &mut &str) -> Option<Self> {
-                Some(Self { $($field: $crate::cache::Kept::read(text)?),* })
+                Some(Self { $($field: $crate::Kept::read(text)?),* })
             }
         }
     };
 }
-pub(crate) use kept;
-
-kept!(Problem { file, line, what });
 
 impl Kept for usize {
     fn write(&self, text: &mut String) {
@@ -132,21 +127,16 @@ impl<T: Kept + Ord> Kept for BTreeSet<T> {
     }
 }
 
-impl Kept for Input {
+impl<K: Kept + Ord, V: Kept> Kept for BTreeMap<K, V> {
     fn write(&self, text: &mut String) {
-        let (kind, name): (usize, _) = match self {
-            Self::Files(path) => (0, path),
-            Self::Listed(page) => (1, page),
-            Self::Named(name) => (2, name),
-            Self::Alias(alias) => (3, alias),
-            Self::Failure => (4, &String::new()),
-        };
-        kind.write(text);
-        name.write(text);
+        self.len().write(text);
+        for (key, value) in self {
+            key.write(text);
+            value.write(text);
+        }
     }
 
     fn read(text: &mut &str) -> Option<Self> {
-        let kinds = [Self::Files, Self::Listed, Self::Named, Self::Alias];
-        Some(kinds.get(usize::read(text)?)?(String::read(text)?))
+        Vec::<(K, V)>::read(text).map(Self::from_iter)
     }
 }

@@ -1,158 +1,156 @@
-//! Runs a program within a limit on the processor time of all its processes, which a busy machine does not use up.
+//! Starts a program, measures all its processes, and ends them.
+//!
+//! The caller decides on the limits, by looking at the [`Usage`]. No verdict may depend on how busy
+//! the machine is, so the time in which a program waits for a processor never counts.
+//!
+//! The package `limits`, in the folder beside this one, lets a process limit itself. It is separate
+//! because every student's project compiles it, and needs nothing of this one.
 
-use anyhow::{Context, Result};
-use std::collections::BTreeMap;
-use std::fs::File;
-use std::process::{Command, ExitStatus, Stdio};
-use std::time::Duration;
-use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessStatus, ProcessesToUpdate, System};
+mod family;
+mod usage;
 
-/// The time between two measurements, and the number of checks for the program's end in that time.
-const INTERVAL: Duration = Duration::from_millis(500);
-const CHECKS: u32 = 25;
-/// A program that uses less processor time in an interval is asleep, apart from its watchdogs.
-const IDLE: Duration = Duration::from_millis(15);
-/// A program may always wait this long, for instance for a slow disk.
-const PATIENCE: Duration = Duration::from_secs(30);
+use std::io;
+use std::process::{Child, Command, ExitStatus};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
-/// Runs a program with its output in the report. Returns `None` if it had to be stopped.
-pub(super) fn run(
+use family::Family;
+pub use usage::Usage;
+
+/// The time between two looks for the program's end.
+const LOOK: Duration = Duration::from_millis(5);
+/// The time between two measurements, each of which lists all processes of the machine.
+const INTERVAL: Duration = Duration::from_millis(100);
+
+/// The way in which a program has ended.
+#[derive(Debug)]
+pub enum End<R> {
+    /// By itself.
+    Exited(ExitStatus),
+    /// For this reason of the caller's.
+    Stopped(R),
+}
+
+/// Runs a program until it ends, or until there is a `reason_to_stop` it and all its descendants.
+pub fn run<R>(
     command: &mut Command,
-    report: &File,
-    limit: impl Fn() -> Duration,
-) -> Result<Option<ExitStatus>> {
-    command.stdin(Stdio::null()).stdout(report.try_clone()?).stderr(report.try_clone()?);
-    let system = System::new().context("cannot measure processes")?;
-    let child = command.spawn();
-    let mut child =
-        child.with_context(|| format!("cannot start {}", command.get_program().display()))?;
-    let (mut family, mut usage) = (Family::of(child.id(), system), Usage::default());
-    while !usage.exceeds(limit()) {
-        for _ in 0..CHECKS {
-            std::thread::sleep(INTERVAL / CHECKS);
-            if let Some(status) = child.try_wait()? {
-                return Ok(Some(status));
+    reason_to_stop: impl FnMut(&Usage) -> io::Result<Option<R>>,
+) -> io::Result<End<R>> {
+    Running::start(command)?.wait(reason_to_stop)
+}
+
+/// A program. Unless it has ended by itself, it is stopped when this value is dropped.
+pub struct Running {
+    child: Child,
+    family: Family,
+}
+
+impl Running {
+    /// Starts a program.
+    pub fn start(command: &mut Command) -> io::Result<Self> {
+        let system = sysinfo::System::new().map_err(io::Error::other)?;
+        let name = command.get_program().display().to_string();
+        let cannot_start = |error: io::Error| {
+            io::Error::new(error.kind(), format!("cannot start {name}: {error}"))
+        };
+        let child = command.spawn().map_err(cannot_start)?;
+        Ok(Self { family: Family::of(child.id(), system), child })
+    }
+
+    /// Counts all children of this process as the program's, for a caller that adopts orphans.
+    #[must_use]
+    pub fn with_orphans(mut self) -> Self {
+        self.family.adopt_children_of(std::process::id());
+        self
+    }
+
+    /// Returns the ID of its first process.
+    pub fn id(&self) -> u32 {
+        self.child.id()
+    }
+
+    /// Waits until the program has ended, or until there is a reason to stop it.
+    pub fn wait<R>(
+        &mut self,
+        mut reason_to_stop: impl FnMut(&Usage) -> io::Result<Option<R>>,
+    ) -> io::Result<End<R>> {
+        let mut usage = Usage::default();
+        let mut measured = Instant::now();
+        loop {
+            // The status comes first, so that the caller sees all output before it is returned.
+            let status = self.child.try_wait()?;
+            if status.is_none() && measured.elapsed() >= INTERVAL {
+                usage.add(measured.elapsed(), self.family.measure());
+                measured = Instant::now();
+            }
+            match (reason_to_stop(&usage)?, status) {
+                (Some(reason), _) => return Ok(End::Stopped(reason)),
+                (None, Some(status)) => return Ok(End::Exited(status)),
+                (None, None) => sleep(LOOK),
             }
         }
-        usage.add(family.measure());
     }
-    // The grader ends first, or it would record the end of a worker as a failure.
-    child.kill()?;
-    for process in family.members() {
-        process.kill();
+
+    /// Ends all its processes. Failures are ignored, because some may just have ended.
+    pub fn stop(&mut self) {
+        self.family.kill();
+        let _ = self.child.kill();
+        let _ = self.child.wait();
     }
-    child.wait()?;
-    Ok(None)
 }
 
-#[derive(Clone, Copy)]
-struct Measurement {
-    /// The processor time since the start.
-    computed: Duration,
-    /// Whether a thread is known to be waiting for a processor, or using one.
-    is_runnable: bool,
-}
-
-#[derive(Default)]
-struct Usage {
-    computed: Duration,
-    /// Counted in intervals, so that a suspended laptop adds nothing.
-    slept: Duration,
-}
-
-impl Usage {
-    fn add(&mut self, now: Measurement) {
-        if !now.is_runnable && now.computed < self.computed + IDLE {
-            self.slept += INTERVAL;
+impl Drop for Running {
+    fn drop(&mut self) {
+        if !matches!(self.child.try_wait(), Ok(Some(_))) {
+            self.stop();
         }
-        self.computed = now.computed;
-    }
-
-    fn exceeds(&self, limit: Duration) -> bool {
-        self.computed > limit || self.slept > limit.max(PATIENCE)
-    }
-}
-
-/// A process with its descendants.
-struct Family {
-    root: Pid,
-    system: System,
-    /// The processor time of each member, including those that have ended.
-    milliseconds: BTreeMap<Pid, u64>,
-}
-
-impl Family {
-    fn of(root: u32, system: System) -> Self {
-        Family { root: Pid::from_u32(root), system, milliseconds: BTreeMap::new() }
-    }
-
-    /// Returns the processes of the last measurement, and on Linux their threads.
-    fn members(&self) -> Vec<&Process> {
-        let mut members = BTreeMap::new();
-        let mut pending = Vec::from_iter(self.system.process(self.root));
-        while let Some(parent) = pending.pop() {
-            if members.insert(parent.pid(), parent).is_none() {
-                // On Windows, an orphan keeps its parent's ID, which a later process may get.
-                pending.extend(self.system.processes().values().filter(|it| {
-                    it.parent() == Some(parent.pid()) && it.start_time() >= parent.start_time()
-                }));
-            }
-        }
-        members.into_values().collect()
-    }
-
-    fn measure(&mut self) -> Measurement {
-        let wanted = ProcessRefreshKind::nothing().with_cpu().with_tasks();
-        self.system.refresh_processes_specifics(ProcessesToUpdate::All, true, wanted);
-        let members = self.members();
-        // Other systems also report sleeping processes as running.
-        let is_runnable =
-            cfg!(target_os = "linux") && members.iter().any(|it| it.status() == ProcessStatus::Run);
-        let processes = members.iter().filter(|it| it.thread_kind().is_none());
-        let times: Vec<_> = processes.map(|it| (it.pid(), it.accumulated_cpu_time())).collect();
-        self.milliseconds.extend(times);
-        let computed = Duration::from_millis(self.milliseconds.values().sum());
-        Measurement { computed, is_runnable }
     }
 }
 
 #[cfg(test)]
+#[cfg(target_os = "linux")]
 mod tests {
     use super::*;
 
-    /// Returns the number of intervals after which a limit of ten seconds stops a steady program.
-    fn intervals(milliseconds_in_each: u64, is_runnable: bool) -> Option<u64> {
-        let mut usage = Usage::default();
-        (1..100_000).find(|count| {
-            let computed = Duration::from_millis(count * milliseconds_in_each);
-            usage.add(Measurement { computed, is_runnable });
-            usage.exceeds(Duration::from_secs(10))
-        })
-    }
-
-    #[test]
-    fn a_program_gets_the_same_processor_time_under_any_load() {
-        assert_eq!(intervals(500, true), Some(21));
-        assert_eq!(intervals(1, true), Some(10_001));
-        assert_eq!(intervals(20, false), Some(501));
-    }
-
-    #[test]
-    fn a_sleeping_program_is_stopped() {
-        assert_eq!(intervals(1, false), Some(61));
-    }
-
-    #[test]
-    #[cfg(unix)]
-    fn a_worker_is_measured_and_stopped_with_its_parent() {
-        let (output, input) = std::io::pipe().unwrap();
-        let report = File::from(std::os::fd::OwnedFd::from(input));
+    /// Runs a shell command until its usage is `enough`, and waits until all its processes have ended.
+    fn usage_of(script: &str, enough: impl Fn(&Usage) -> bool) -> Usage {
+        let (output, input) = io::pipe().unwrap();
         let mut shell = Command::new("sh");
-        shell.args(["-c", "(while :; do :; done) & wait"]);
-        assert!(run(&mut shell, &report, || Duration::from_millis(50)).unwrap().is_none());
-        assert!(run(&mut Command::new("true"), &report, || Duration::MAX).unwrap().is_some());
-        drop((shell, report));
-        // The pipe ends only when the worker has ended.
-        std::io::read_to_string(output).unwrap();
+        shell.args(["-c", script]).stdout(input);
+        let end = run(&mut shell, |usage| Ok(enough(usage).then(|| usage.clone()))).unwrap();
+        drop(shell);
+        // The pipe ends only when the last process has ended.
+        io::read_to_string(output).unwrap();
+        let End::Stopped(usage) = end else { panic!("{end:?}") };
+        usage
+    }
+
+    fn has_spent_a_while(usage: &Usage) -> bool {
+        usage.spent() >= 5 * INTERVAL
+    }
+
+    #[test]
+    fn a_loop_is_charged_its_processor_time_and_a_sleeper_its_sleep() {
+        assert_eq!(usage_of("while :; do :; done", has_spent_a_while).asleep, Duration::ZERO);
+        assert!(usage_of("exec sleep 1000", has_spent_a_while).computed < INTERVAL);
+    }
+
+    #[test]
+    fn a_worker_is_measured_and_stopped_with_its_parent() {
+        let usage = usage_of("(while :; do :; done) & wait", |usage| usage.computed > INTERVAL);
+        assert!(usage.processes == 2 && usage.memory > 0, "{usage:?}");
+    }
+
+    #[test]
+    fn a_loop_of_short_lived_children_reaches_a_limit() {
+        usage_of("while :; do sh -c :; done", has_spent_a_while);
+    }
+
+    #[test]
+    fn a_program_that_ends_has_its_status_and_one_that_is_missing_is_named() {
+        let end = run(&mut Command::new("false"), |_| Ok(None::<()>));
+        assert!(matches!(end, Ok(End::Exited(status)) if status.code() == Some(1)));
+        let error = run(&mut Command::new("no-such-program"), |_| Ok(None::<()>)).unwrap_err();
+        assert!(error.to_string().starts_with("cannot start no-such-program"));
     }
 }

@@ -3,8 +3,8 @@
 //! Cargo takes a file that is older than the last build for unchanged, and the files of an archive often are. So the
 //! grader notes the sources of each program when it first runs, and compares them in later runs.
 
+use cache::{Contents, Store};
 use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
@@ -16,24 +16,16 @@ pub(crate) fn missed_change(project: &Path, program: &Path) -> Option<PathBuf> {
     for part in ["src", "tests"] {
         shell::list_files(&project.join(part), &mut files);
     }
-    let line = |path: &Path| {
-        let mut hasher = DefaultHasher::new();
-        (path.strip_prefix(project).ok(), fs::read(path).ok()).hash(&mut hasher);
-        format!("{:016x}\n", hasher.finish())
-    };
-    let folder = templates::own_target(project).join("sources");
-    let (notes, heading) = (folder.join(program.file_name()?), format!("{compiled:?}\n"));
-    let is_older = |file: &&shell::File| file.1 <= Some(compiled);
-    let Some(known) = fs::read_to_string(&notes).ok().filter(|it| it.starts_with(&heading)) else {
-        let lines: String = files.iter().map(|(path, ..)| line(path)).collect();
-        // Without the notes, the grader relies on cargo.
-        let _ = fs::create_dir_all(folder).and_then(|()| fs::write(notes, heading + &lines));
-        let mut older = files.iter().filter(is_older);
+    let store = Store(templates::own_target(project).join("sources"));
+    let (name, build) = (program.display().to_string(), format!("{compiled:?}"));
+    let now = Contents::of(files.iter().map(|(path, ..)| path.as_path()));
+    let mut older = files.iter().filter(|(_, date, _)| *date <= Some(compiled));
+    let Some(known) = store.load(&name, &build) else {
+        store.save(&name, &build, &now);
         return older.find(|(path, ..)| arrived(path) > Some(compiled)).map(|file| file.0.clone());
     };
-    let mut older = files.iter().filter(is_older);
-    let (missed, ..) = older.find(|(path, ..)| !known.contains(&line(path)))?;
-    let _ = fs::remove_file(notes);
+    let (missed, ..) = older.find(|(path, ..)| !now.agrees_on(path, &known))?;
+    store.save(&name, &build, &now);
     Some(missed.clone())
 }
 

@@ -2,6 +2,7 @@
 
 use super::fuel;
 use distsys::scenarios::{Run, Scenario};
+pub(crate) use limits::{allow_at_least, computed_too_long, used};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Seconds of CPU time for a run with fewer than [`REQUESTS`] requests, a hundred times what a
@@ -56,103 +57,14 @@ pub(crate) fn begin_run() {
 }
 
 fn allow(seconds: u64) {
-    system::allow(seconds);
+    limits::allow(seconds);
     fuel::allow(seconds);
 }
 
 /// The memory that a process may take, in bytes.
 pub(crate) const MEMORY: u64 = 1 << 30;
 
-#[cfg(unix)]
-mod system {
-    use super::MEMORY;
-    use rustix::process::{Resource, Rlimit, Signal, getrlimit, setrlimit};
-    use rustix::time::{ClockId, clock_gettime};
-    use std::os::unix::process::ExitStatusExt;
-    use std::process::ExitStatus;
-    use std::time::Duration;
-
-    /// Limits the memory of this process permanently, and disables core dumps. macOS refuses the
-    /// memory limit.
-    pub(crate) fn limit_memory() {
-        for (resource, limit) in [(Resource::Data, MEMORY), (Resource::Core, 0)] {
-            let _ = setrlimit(resource, Rlimit { current: Some(limit), maximum: Some(limit) });
-        }
-    }
-
-    /// Lets this process compute for this many more seconds. Then the system ends it.
-    pub(crate) fn allow(seconds: u64) {
-        limit_to(used().as_secs() + seconds + 1);
-    }
-
-    /// Does the same as `allow`, but never lowers the limit, because another thread may need it.
-    pub(crate) fn allow_at_least(seconds: u64) {
-        let until = used().as_secs() + seconds + 1;
-        if getrlimit(Resource::Cpu).current.is_none_or(|current| current < until) {
-            limit_to(until);
-        }
-    }
-
-    /// Returns the CPU time that all threads of this process have used.
-    pub(crate) fn used() -> Duration {
-        clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
-    }
-
-    fn limit_to(seconds: u64) {
-        let limit = Rlimit { current: Some(seconds), ..getrlimit(Resource::Cpu) };
-        let _ = setrlimit(Resource::Cpu, limit);
-    }
-
-    /// Whether the system ended the process because it computed for too long.
-    pub(crate) fn computed_too_long(status: ExitStatus) -> bool {
-        status.signal() == Some(Signal::XCPU.as_raw())
-    }
-
-    #[cfg(test)]
-    mod tests {
-        use super::*;
-
-        #[test]
-        fn the_processor_time_includes_other_threads() {
-            let work = Duration::from_millis(20);
-            let compute = move || while thread_time() < work {};
-            let before = used();
-            std::thread::spawn(compute).join().unwrap();
-            assert!(used() - before >= work);
-        }
-
-        fn thread_time() -> Duration {
-            clock_gettime(ClockId::ThreadCPUTime).try_into().unwrap()
-        }
-    }
+/// Limits the memory of this process for good.
+pub(crate) fn limit_memory() {
+    limits::limit_memory(MEMORY);
 }
-
-#[cfg(not(unix))]
-mod system {
-    use std::process::ExitStatus;
-    use std::sync::OnceLock;
-    use std::time::{Duration, Instant};
-
-    /// Returns the wall time since the first call, because reading the CPU time would need unsafe code.
-    pub(crate) fn used() -> Duration {
-        static START: OnceLock<Instant> = OnceLock::new();
-        START.get_or_init(Instant::now).elapsed()
-    }
-
-    /// Does nothing, because a limit would need unsafe code.
-    pub(crate) fn limit_memory() {}
-
-    /// Does nothing, because a limit would need unsafe code. The process that waits for an answer
-    /// gives up after a while.
-    pub(crate) fn allow(_: u64) {}
-
-    /// Does nothing, like `allow`.
-    pub(crate) fn allow_at_least(_: u64) {}
-
-    /// Returns `false`, because this system sets no limit.
-    pub(crate) fn computed_too_long(_: ExitStatus) -> bool {
-        false
-    }
-}
-
-pub(crate) use system::{allow_at_least, computed_too_long, limit_memory, used};

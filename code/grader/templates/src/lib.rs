@@ -192,7 +192,9 @@ impl Template {
 
     /// Returns the expression that makes a scenario of the algorithm in this module.
     pub fn made_of(&self, module: &str) -> String {
-        self.made_by().replace("{name}", &format!("{:?}", self.scenario)).replace("{mutant}", module)
+        self.made_by()
+            .replace("{name}", &format!("{:?}", self.scenario))
+            .replace("{mutant}", module)
     }
 }
 

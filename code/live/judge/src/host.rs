@@ -1,4 +1,4 @@
-//! The functions of `src/edit/judge-instance.js`, and the texts that this module exchanges with it.
+//! The functions of `code/web/edit/judge-instance.js`, and the texts that this module exchanges with it.
 
 use grader::page::instances::Death;
 use std::cell::RefCell;

@@ -1,6 +1,6 @@
 //! Turns a run that a judge has recorded into the diagram and the boards of the labs.
 //!
-//! The module contains no algorithm and plays nothing, so it can show any code. `src/edit/run-view.js` starts an
+//! The module contains no algorithm and plays nothing, so it can show any code. `code/web/edit/run-view.js` starts an
 //! instance for each run, opens the run once, and then asks for the pictures of single moments.
 
 mod buffers;

@@ -1,6 +1,5 @@
 //! Logical clocks: random runs, small systems explored exhaustively, and mutants.
 
-use distsys::check::{Explorable, Explored, Packets};
 use distsys::clock::logical::{ClockRequest, Stamped, Timestamps, Unaware};
 use distsys::clock::{DurableLamport, Lamport, Vector, VectorTime, Wall};
 use distsys::layer::names::{A, B, C};
@@ -11,7 +10,8 @@ use distsys::sim::{Network, Node, Trace, What, World};
 use distsys::spec::causality::{
     Relation, between_packets, characterises, consistent, told, total_order,
 };
-use tests::systems::{findings, search};
+use model_checker::{Explorable, Explored, Packets};
+use model_checks::{findings, search};
 use tests::{effort, golden};
 
 /// Runs a clock below an algorithm that does not know of it.
@@ -103,7 +103,7 @@ where
 fn counted<N: Explorable>(system: Explored<N>, situations: u64) -> Vec<&'static str>
 where
     Explored<N>: Send + Sync,
-    distsys::check::GlobalState<N>: Send + Sync,
+    model_checker::GlobalState<N>: Send + Sync,
 {
     let report = search(system);
     assert!(effort::edited() || report.is_exhaustive(), "{report}");
@@ -111,7 +111,7 @@ where
     findings(&report)
 }
 
-fn all_told<N, T: Value>(all: &Explored<N>, now: &distsys::check::GlobalState<N>) -> bool
+fn all_told<N, T: Value>(all: &Explored<N>, now: &model_checker::GlobalState<N>) -> bool
 where
     N: Explorable + Layer<Implements = Timestamps<T, char>>,
 {

@@ -1,6 +1,5 @@
 //! NTP, explored exhaustively for a few ticks of time, with every combination of message delays.
 
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Packets};
 use distsys::clock::sync::TimeEstimates;
 use distsys::clock::{Estimate, Estimated, Ntp, difference};
 use distsys::layer::Layer;
@@ -8,8 +7,9 @@ use distsys::node::names::{A, B};
 use distsys::node::{MILLIS, Time};
 use distsys::sim::What;
 use distsys::sim::clock::LocalClock;
+use model_checker::{Bound, Explorable, Explored, GlobalState, Packets};
+use model_checks::explore_up_to;
 use tests::golden;
-use tests::systems::explore_up_to;
 
 const TICK: Time = 100 * MILLIS;
 

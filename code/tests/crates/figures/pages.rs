@@ -142,7 +142,7 @@ fn a_trace_that_makes_no_sense_is_still_drawn() {
 
 #[test]
 fn the_page_and_the_standalone_picture_have_the_same_looks() {
-    let page = include_str!("../../../live/theme/runs.css");
+    let page = include_str!("../../../web/theme/runs.css");
     for (looks, file) in [
         (figures::svg::CSS, "svg/looks.css"),
         (figures::history::CSS, "history/looks.css"),
@@ -150,7 +150,7 @@ fn the_page_and_the_standalone_picture_have_the_same_looks() {
     ] {
         assert!(
             page.contains(looks),
-            "code/live/theme/runs.css must contain code/src/figures/{file}"
+            "code/web/theme/runs.css must contain code/src/figures/{file}"
         );
     }
 }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tests::{golden, mutants};
 
 /// The front page plays the run in this file.
-const FILE: &str = "../../../src/lab/generated/counterexample.js";
+const FILE: &str = "../../web/lab/generated/counterexample.js";
 const HEADER: &str =
     "// Made by `cargo book bless`: the front page's counterexample, up to its violation.";
 

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use tests::{golden, mutants};
 
 /// The scripts of the labs load this file when a reader asks for a counterexample.
-const FILE: &str = "../../../src/lab/generated/known.js";
+const FILE: &str = "../../web/lab/generated/known.js";
 
 /// Bugs whose runs are too long for a page.
 const TOO_LONG: [&str; 1] = ["raft-never-backs-off"];

@@ -1,7 +1,6 @@
 //! Small systems of registers, explored exhaustively. The linearizability checker checks every
 //! history.
 
-use distsys::check::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
 use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::history as bars;
 use distsys::history::History;
@@ -14,7 +13,8 @@ use distsys::scenarios::registers::style;
 use distsys::service::*;
 use distsys::sim::{Record, Trace, What};
 use distsys::spec::registers;
-use tests::systems::explore_up_to;
+use model_checker::{Bound, Explorable, Explored, GlobalState, Goals, Packets};
+use model_checks::explore_up_to;
 use tests::{effort, golden};
 
 const SET: RegisterOp<u8> = RegisterOp::Set('x', 1);

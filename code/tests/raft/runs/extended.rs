@@ -1,6 +1,5 @@
 //! Raft beyond the course: the effects of reads, snapshots and membership changes.
 
-use distsys::check::{Bounds, Explored, GlobalState};
 use distsys::draw::logs::{Log, figure};
 use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::node::names::{A, B, C, D};
@@ -8,8 +7,9 @@ use distsys::raft::{Extended, Options};
 use distsys::service::{LogCall, LogEvent, MemberChange, OpId};
 use distsys::sim::{EventId, Fault, Script, What, World};
 use distsys::spec::replicated_log;
+use model_checker::{Bounds, Explored, GlobalState};
+use model_checks::{assert_holds, search};
 use tests::golden;
-use tests::systems::{assert_holds, search};
 
 pub(super) type Node = Extended<&'static str, u64>;
 

@@ -28,11 +28,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result, bail};
 use front::course::{is_of_the_course, listed_pages};
-use front::files::update;
 use front::project::{Project, clean, is_folder_of_a_tool};
 use pages::index::imported::{HAS_PRIVATE_PAGES, Imported, PLAIN_BLOCKS_ARE_TEXT};
 use pages::index::public::held_back::HeldBack;
 use pages::index::public::{Commit, Names, exposed, marked};
+use shell::update;
 use snippets::run_buttons::FOLDER;
 
 use books::Book;

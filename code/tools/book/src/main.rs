@@ -5,12 +5,13 @@ use std::path::Path;
 use std::process::{Command, ExitCode};
 
 use anyhow::{Context as _, Error, Result, anyhow};
-use book::command::{self, project, unexpected};
 use book::import::{self, Consent};
-use book::{mdbook, offers, serve};
+use book::serve;
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt as _};
 use pages::steps::runs;
+use site::command::{self, project, unexpected};
+use site::{mdbook, offers};
 use snippets::externs;
 use templates::Template;
 

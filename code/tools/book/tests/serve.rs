@@ -18,9 +18,9 @@ use std::sync::Arc;
 use std::thread::{scope, sleep};
 use std::time::Duration;
 
-use book::offers::DECK;
 use book::serve::{self, Limits, Notebook, Setup};
 use serde_json::{Value, json};
+use site::offers::DECK;
 use snippets::externs;
 
 const SECRET: &str = "nobody may read this";

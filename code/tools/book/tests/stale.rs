@@ -23,7 +23,7 @@ const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 
 /// The parts of the real notebook that its pages are made from.
 const REAL: &str = "LICENSE-MIT src/ch02-models/2.4-fifo-links.md src/glossary.md src/zoo/links.md src/zoo/runs \
-    src/python/fifo-link.md src/lab/NOTICES.txt src/lab/generated/sources.txt code/src code/tests/golden code/python/distsys \
+    src/python/fifo-link.md code/web/lab/NOTICES.txt code/web/lab/generated/sources.txt code/src code/tests/golden code/python/distsys \
     code/python/projects code/grader/templates code/zoo/originals.txt code/tools/pages/cards.json code/tools/pages/sources.txt \
     code/my_code/src src/my-code.md code/tools/snippets/recorded.json";
 
@@ -40,7 +40,7 @@ const OWN: [(&str, &str); 14] = [
     // The tool recognises its notebook by these two.
     ("code/tools/front/src/course.rs", ""),
     ("code/tools/pages/Cargo.toml", ""),
-    ("code/tools/book/theme/.keep", ""),
+    ("code/web/theme/.keep", ""),
     ("own/cards.json", r#"{"own/a/q": {"question": "Is it old?", "see": "one"}}"#),
     (
         "src/SUMMARY.md",
@@ -100,7 +100,7 @@ const EDITS: [Edit; 26] = [
     Edit::Text("code/examples/drawn.rs", "\"old ", "\"new "),
     Edit::Text("code/python/projects/fifo-link/starter.py", "class ", "class  "),
     Edit::Text("code/tests/golden/zoo-riddles.jsonl", "\"FIFO link\"", "\"Fifo link\""),
-    Edit::Text("src/lab/generated/sources.txt", "link/retransmit.rs ", "link/retransmit.rs_"),
+    Edit::Text("code/web/lab/generated/sources.txt", "link/retransmit.rs ", "link/retransmit.rs_"),
     Edit::Text("code/zoo/originals.txt", "link/direct.rs ", "link/direct.rs _"),
     Edit::Text("src/SUMMARY.md", "- [C](n/c.md)", "- [Gone]()"),
     Edit::Name("src/n/p.svg", "src/far/p.svg"),
@@ -124,7 +124,7 @@ impl Notebook {
         let book = format!(
             "[book]\nsrc = \".staged/mdbook\"\n\
              [preprocessor.notebook]\ncommand = {command:?}\nafter = [\"links\"]\nrenderers = [\"html\"]\n\
-             [output.html]\ntheme = \"code/tools/book/theme\"\n"
+             [output.html]\ntheme = \"code/web/theme\"\n"
         );
         let more = [
             ("book.toml", &*book),
@@ -200,10 +200,10 @@ impl Notebook {
     }
 
     fn build_clean(&self, settings: &Settings) -> Site {
-        for made in ["code/target", ".staged", "code/tools/book/theme"] {
+        for made in ["code/target", ".staged", "code/web/theme"] {
             let _ = fs::remove_dir_all(self.path(made));
         }
-        fs::create_dir(self.path("code/tools/book/theme")).unwrap();
+        fs::create_dir(self.path("code/web/theme")).unwrap();
         pages::output::stage::create(self.0.project(), "mdbook").unwrap();
         self.build(settings, "site")
     }

@@ -22,7 +22,7 @@ pub(crate) fn fix_notebook_path(project: &Project, folder: &Path) -> Result<()> 
             && !(log::contains(project, &folder) && Path::new(old).has_root())
     };
     let Some(fixed) = with_new_path(&text, &code, exists) else { return Ok(()) };
-    front::files::replace(&path, fixed).with_context(name)?;
+    shell::replace(&path, fixed).with_context(name)?;
     eprintln!("The notebook has moved: {} says now that it is in {code}.", path.display());
     Ok(())
 }

@@ -72,7 +72,7 @@ pub enum Tests {
 
 impl Tests {
     /// Returns whether this part of the rest is among them.
-    pub(crate) fn include(&self, part: Part) -> bool {
+    pub fn include(&self, part: Part) -> bool {
         matches!(self, Self::Rest | Self::All) || *self == Self::Part(part)
     }
 }
@@ -152,8 +152,13 @@ pub fn compile(project: &Project, tests: Tests) -> Result<Compiled> {
 }
 
 impl Compiled {
+    /// Returns the crates that snippets use, and a further one that the tests have compiled.
+    pub fn with(&self, name: &str) -> Result<Externs> {
+        self.externs.clone().with(name, &self.artifacts)
+    }
+
     /// Returns the crates that snippets use, and the broken variants.
-    pub(crate) fn with_zoo(&self) -> Result<Externs> {
+    pub fn with_zoo(&self) -> Result<Externs> {
         // The zoo needs no other crates than the library does, and Windows limits the length of a command.
         let zoo = self.artifacts.iter().filter(|artifact| artifact["target"]["name"] == "zoo");
         self.externs.clone().with("zoo", &zoo.cloned().collect::<Vec<_>>())

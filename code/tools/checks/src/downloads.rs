@@ -4,16 +4,16 @@
 use std::process::Command;
 
 use anyhow::{Context as _, Error, Result, ensure};
-use book::offers::{DATE_CARDS, FIND_SOLUTIONS, UNDATED_CARDS, WITHOUT_PDFS};
 use front::compile::compile;
 use front::programs::tool_arguments;
 use front::project::Project;
 use notes::problem::Problem;
+use site::offers::{DATE_CARDS, FIND_SOLUTIONS, UNDATED_CARDS, WITHOUT_PDFS};
 
 use crate::{CheckResult, Summary};
 
 /// Checks that a copy with hidden solutions has nothing of them.
-pub(crate) fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
+pub fn hidden_solutions(project: &Project, summary: &mut Summary, with_pdfs: bool) {
     let mut obstacle = String::new();
     summary.add("hidden solutions", || {
         if with_pdfs {
@@ -44,7 +44,7 @@ pub fn date_own_cards(project: &Project) -> Result<()> {
 }
 
 /// Returns a problem for each record in which [`date_cards`] has not noted the change of a card.
-pub(crate) fn undated_cards(project: &Project) -> Result<Vec<Problem>> {
+pub fn undated_cards(project: &Project) -> Result<Vec<Problem>> {
     let what = "the time of a new or changed card is not recorded: run `cargo book bless --tables`";
     let records = paper(project, &[UNDATED_CARDS])?;
     Ok(records.lines().map(|file| Problem::new(file, what)).collect())

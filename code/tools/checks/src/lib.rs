@@ -1,43 +1,22 @@
-//! `cargo book test`: all checks, one summary line each.
+//! `cargo book test`: the checks of all that a reader or an owner can break, with a line for each.
+//!
+//! The package `maintenance` adds the checks of the course itself.
 
-mod api_examples;
-mod browser;
-mod commands;
-mod coverage;
 mod crates;
 pub mod downloads;
 mod edits;
-pub mod generated;
-pub mod house_rules;
-#[cfg(test)]
-mod layout;
-mod marks;
-mod misfits;
 mod modules;
 mod needs;
-#[cfg(test)]
-mod owner;
 mod parts;
-mod performance;
-mod pseudocode;
-mod registry;
-mod rendered;
+pub mod rendered;
 mod report;
 mod rust_on_pages;
-pub mod stale;
-pub mod stamps;
 mod summary;
-pub mod tables;
-#[cfg(test)]
-mod typed;
-pub mod variants;
 
-pub use crates::{Mode, Tests, compile, side_by_side};
 use std::time::Instant;
-pub use summary::{CheckResult, Summary};
 
 use anyhow::Result;
-use crates::Compiled;
+pub use crates::{Compiled, Mode, Tests, compile, side_by_side};
 use front::project::Project;
 use notes::include;
 use notes::page::Page;
@@ -46,9 +25,10 @@ use pages::index::originals;
 use pages::index::public::{doubts, uncommitted};
 use pages::steps::diagrams;
 pub use parts::Part;
+pub use report::Report;
 use snippets::Snippet;
 use snippets::passes::Passes;
-use stale::Kind;
+pub use summary::{CheckResult, Summary};
 
 /// Says in one line what a plain `cargo book test` leaves out.
 fn print_left_out(project: &Project) {
@@ -62,61 +42,42 @@ fn print_left_out(project: &Project) {
     );
 }
 
-/// Runs these tests, and the other checks of their tier. The searches that take long, and the browser, are only for
-/// [`Mode::Thorough`].
-pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
+/// Makes all checks of a plain `cargo book test`.
+pub fn run(project: &Project) -> Result<()> {
     let start = Instant::now();
-    let pages = Page::all(project)?;
     let mut summary = Summary::default();
-    let sum = &mut summary;
-    let mut passes = Passes::default();
-    if matches!(tests, Tests::OfReaders | Tests::All) {
-        check_pages(project, &pages, sum);
-        passes = rust_on_pages::check(project, sum)?;
-        sum.add("mdbook build", || rendered::check(project));
-    }
-    if tests.include(Part::Tools) {
-        house_rules::check_pages(project, &pages, sum);
-    }
-    if *tests == Tests::All {
-        downloads::hidden_solutions(project, sum, mode == Mode::Thorough);
-    }
-    let mut compiled = None;
-    sum.add("compiling the tests", || {
-        compiled = Some(compile(project, tests.clone())?);
-        anyhow::Ok(CheckResult::Checked(Vec::new()))
-    });
-    if let Some(compiled) = &compiled {
-        if tests.include(Part::Bundles) {
-            check_the_rest(project, &pages, compiled, sum);
-        }
-        if mode == Mode::Thorough {
-            // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
-            let usual =
-                || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual, &passes)?.problems));
-            sum.add("tests with the usual seeds", usual);
-        }
-        sum.add("tests", || compiled.run(mode, &passes).map(CheckResult::from));
-    }
-    if mode == Mode::Thorough {
-        sum.add("browser", || browser::check(project));
+    let passes = check_notes(project, &Page::all(project)?, &mut summary)?;
+    if let Some(compiled) = compile_as_check(project, Tests::OfReaders, &mut summary) {
+        summary.add("tests", || compiled.run(Mode::Quick, &passes).map(CheckResult::from));
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
-    if *tests == Tests::OfReaders {
-        print_left_out(project);
-    }
+    print_left_out(project);
     summary.end()
 }
 
-/// Checks the examples in the library's documentation, and that the snippets of the lessons are strict enough.
-fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
-    house_rules::check_snippets(project, pages, &compiled.externs, sum);
-    sum.add("pairs of a lesson and a broken variant", || {
-        variants::check(project, pages, &compiled.with_zoo()?)
+/// Checks the pages with their Rust, and the owner's code. Returns the passes for the notebook's present state.
+pub fn check_notes(project: &Project, pages: &[Page], sum: &mut Summary) -> Result<Passes> {
+    check_pages(project, pages, sum);
+    let passes = rust_on_pages::check(project, sum)?;
+    sum.add("mdbook build", || rendered::check(project));
+    Ok(passes)
+}
+
+/// Compiles these tests, and notes in the summary whether they compile.
+pub fn compile_as_check(project: &Project, tests: Tests, sum: &mut Summary) -> Option<Compiled> {
+    let mut compiled = None;
+    sum.add("compiling the tests", || {
+        compiled = Some(compile(project, tests)?);
+        anyhow::Ok(CheckResult::Checked(Vec::new()))
     });
-    sum.add("examples in the documentation", || {
-        api_examples::check(project, &compiled.externs).map(CheckResult::from)
-    });
+    compiled
+}
+
+/// Tests one topic. After an edit of the library, only its behaviour counts, and not the course's recordings.
+pub fn run_topic(project: &Project, topic: String) -> Result<()> {
+    let is_edited = !originals::edited(project).is_empty();
+    let tests = if is_edited { Tests::Behaviour(topic) } else { Tests::Topic(topic) };
+    run_only(&compile(project, tests)?, Mode::Usual)
 }
 
 fn snippets_of(project: &Project, page: &Page) -> Vec<Snippet> {
@@ -124,7 +85,7 @@ fn snippets_of(project: &Project, page: &Page) -> Vec<Snippet> {
 }
 
 /// Returns the snippets that are marked as Rust, and the places of the blocks without a language, which rarely are.
-fn marked_and_plain(project: &Project, pages: &[Page]) -> (Vec<Snippet>, Vec<Problem>) {
+pub fn marked_and_plain(project: &Project, pages: &[Page]) -> (Vec<Snippet>, Vec<Problem>) {
     let all = pages.iter().flat_map(|page| snippets_of(project, page));
     let (plain, marked): (Vec<_>, _) = all.partition(|it| it.info.is_empty());
     let what = "a block without a language is not tested as Rust";
@@ -145,7 +106,7 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
         anyhow::Ok(CheckResult::Counted(passed.iter().sum(), problems.concat()))
     });
     sum.add("links", || {
-        book::links::check(project, pages)
+        site::links::check(project, pages)
             .map(|(passed, problems)| CheckResult::Counted(passed, problems))
     });
     let in_clone = pages
@@ -162,14 +123,6 @@ fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) {
 pub fn run_published(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
     downloads::hidden_solutions(project, &mut summary, true);
-    summary.end()
-}
-
-/// Types the commands that README and the pages print, and checks the recorded runs and the course's tables.
-pub fn run_commands(project: &Project) -> Result<()> {
-    let mut summary = Summary::default();
-    generated::check(project, &[Kind::Runs, Kind::Stamp, Kind::Tables], &mut summary)?;
-    summary.add("commands", || commands::check(project));
     summary.end()
 }
 

@@ -1,62 +1,51 @@
-//! `cargo book test` and `cargo book bless`.
-
-mod bless;
+//! `cargo book test` and `cargo book bless --own`. With any other option, `front` starts the program `maintenance`.
 
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
-use book::command::{self, no_more, project, unexpected};
-use checks::{Mode, Tests};
+use anyhow::{Context as _, Result};
+use checks::downloads::date_own_cards;
 use lexopt::{Arg, Parser};
-use pages::index::originals;
+use pages::output::{cards, exercise_index};
+use site::command::{self, no_more, project, unexpected};
 
 fn main() -> ExitCode {
     command::main(|command, arguments| match command {
         "test" => test(arguments),
-        "bless" => bless::run(arguments),
+        "bless" => bless_own(arguments),
         other => Err(command::unknown(other)),
     })
 }
 
 fn test(mut arguments: Parser) -> Result<()> {
-    let (mut is_thorough, mut tier, mut topic) = (false, None, None);
-    while let Some(argument) = arguments.next()? {
-        match argument {
-            Arg::Long("solutions") if topic.is_none() => {
-                return no_more(arguments).and_then(|()| checks::run_published(&project()?));
-            }
-            Arg::Long("commands") if topic.is_none() => {
-                return no_more(arguments).and_then(|()| checks::run_commands(&project()?));
-            }
-            Arg::Long("generated") if topic.is_none() => {
-                return no_more(arguments).and_then(|()| checks::generated::run(&project()?));
-            }
-            Arg::Long("house-rules") if topic.is_none() => {
-                return no_more(arguments).and_then(|()| checks::house_rules::run(&project()?));
-            }
-            Arg::Long("all") => tier = Some(Tests::All),
-            Arg::Long("rest") => {
-                let part = arguments.optional_value().map(|name| name.to_string_lossy().parse());
-                tier = tier.or(Some(part.transpose()?.map_or(Tests::Rest, Tests::Part)));
-            }
-            Arg::Long("thorough") => is_thorough = true,
-            Arg::Value(name) if topic.is_none() => {
-                topic = Some(name.to_string_lossy().into_owned());
-            }
-            other => return Err(unexpected(other)),
+    match arguments.next()? {
+        None => checks::run(&project()?),
+        Some(Arg::Long("solutions")) => {
+            no_more(arguments)?;
+            checks::run_published(&project()?)
         }
+        Some(Arg::Value(topic)) => {
+            no_more(arguments)?;
+            checks::run_topic(&project()?, topic.to_string_lossy().into_owned())
+        }
+        Some(other) => Err(unexpected(other)),
     }
+}
+
+/// Records the owner's cards and exercises in the folder `own`.
+fn bless_own(mut arguments: Parser) -> Result<()> {
+    if let Some(other) = arguments.next()?.filter(|option| *option != Arg::Long("own")) {
+        return Err(unexpected(other));
+    }
+    no_more(arguments)?;
     let project = project()?;
-    let mode = |otherwise| if is_thorough { Mode::Thorough } else { otherwise };
-    match (topic, tier) {
-        (Some(topic), None) if !is_thorough && !originals::edited(&project).is_empty() => {
-            checks::run_only(&checks::compile(&project, Tests::Behaviour(topic))?, Mode::Usual)
-        }
-        (Some(topic), None | Some(Tests::All)) => {
-            checks::run_only(&checks::compile(&project, Tests::Topic(topic))?, mode(Mode::Usual))
-        }
-        (Some(_), Some(_)) => bail!("--rest is for the whole notebook: leave out the topic"),
-        (None, None) if is_thorough => checks::run(&project, &Tests::All, Mode::Thorough),
-        (None, tier) => checks::run(&project, &tier.unwrap_or(Tests::OfReaders), mode(Mode::Quick)),
+    let (name, wanted) = cards::compare_own(&project)?;
+    let path = project.root().join(name);
+    if shell::read_text(&path).unwrap_or_default().lines().ne(wanted.lines()) {
+        shell::replace(&path, wanted).context(name)?;
+        println!("{name} rewritten");
     }
+    if exercise_index::write(&project)? {
+        println!("{} rewritten", exercise_index::FILE);
+    }
+    date_own_cards(&project)
 }

@@ -1,4 +1,4 @@
-//! The parts of `cargo book test --rest`, by which `.ci/run` can be resumed.
+//! The parts of `cargo book test --rest`, which `.ci/run` reports one by one.
 
 use std::path::Path;
 use std::str::FromStr;

@@ -24,7 +24,7 @@ pub struct Report {
 
 impl Report {
     /// Reads the results of a program, and prints its output if it failed.
-    pub(super) fn of(output: &Output) -> Self {
+    pub fn of(output: &Output) -> Self {
         let stdout = String::from_utf8_lossy(&output.stdout);
         let stderr = String::from_utf8_lossy(&output.stderr);
         // A test that leaves out a part says so on stderr, past the harness.

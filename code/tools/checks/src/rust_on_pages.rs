@@ -36,7 +36,9 @@ pub(crate) fn check(project: &Project, sum: &mut Summary) -> Result<Passes> {
         pages.split_at(pages.partition_point(|it| owner::has_page(&it.name)));
     sum.add("Rust on your pages", || tester.test(own));
     let features = small_zoo::option(project);
-    sum.add("tests of your crate", || own_crate::test(project, &passes, features).map(if_any));
+    sum.add("tests of your crate", || {
+        own_crate::test(project, &crates, &passes, features).map(if_any)
+    });
     if modules::have_tests(project) {
         sum.add("tests of your modules", || modules::test(project, &externs, features).map(if_any));
     }
@@ -69,7 +71,7 @@ impl Tester<'_> {
     fn snippets(&self, pages: &[Page]) -> Result<Outcome> {
         let (marked, plain) = marked_and_plain(self.project, pages);
         plain.first().inspect(|first| println!("note: {first}"));
-        let edition = book::book_toml::edition(self.project)?;
+        let edition = site::book_toml::edition(self.project)?;
         let marked: Vec<_> =
             marked.into_iter().map(|it| it.in_edition(edition.as_deref())).collect();
         snippets::run(self.project, &marked, self.crates, self.passes)

@@ -48,7 +48,6 @@ impl From<Outcome> for CheckResult {
 
 impl CheckResult {
     /// Returns what the check found wrong. Panics if it was skipped.
-    #[cfg(test)]
     pub fn problems(self) -> Vec<Problem> {
         match self {
             Self::Checked(problems)
@@ -152,7 +151,7 @@ impl Summary {
         if self.tests.failed == 0 && self.failed.is_empty() {
             Ok(())
         } else {
-            Err(book::command::Reported.into())
+            Err(site::command::Reported.into())
         }
     }
 

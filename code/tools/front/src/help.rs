@@ -7,8 +7,11 @@ use std::sync::LazyLock;
 use crate::course::EXERCISES_OF_THE_COURSE;
 use crate::python::python_names;
 
-/// List of all commands, in the order in which readers need them.
+/// The commands of readers and owners, in the order in which they need them.
 const USAGE: &str = include_str!("../help/book.txt");
+
+/// The commands of the course's maintainers.
+const MAINTAINING: &str = include_str!("../help/maintaining.txt");
 
 /// Help text of `cargo book new`, with the names of the projects for Python.
 static NEW: LazyLock<String> = LazyLock::new(|| {
@@ -82,6 +85,7 @@ pub(crate) fn of(command: &str, arguments: &[OsString]) -> Result<Option<&'stati
     let number = arguments.first().and_then(|number| number.to_string_lossy().parse::<u32>().ok());
     let name = match (&*command, number) {
         ("help" | "--help" | "-h", _) => return Ok(Some(USAGE)),
+        ("maintaining", _) => return Ok(Some(MAINTAINING)),
         ("new", _) => return Ok(Some(&NEW)),
         ("exercise", Some(number @ 1..=EXERCISES_OF_THE_COURSE)) => format!("exercise-{number:02}"),
         // An owner's exercise has a program that answers for itself.
@@ -132,7 +136,11 @@ mod tests {
         let (list, _examples) = USAGE.split_once("\nExamples:").unwrap();
         let mut listed: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         // A line that is indented further continues a description.
-        for line in list.lines().filter(|line| line.starts_with("  ") && !line.starts_with("   ")) {
+        for line in list
+            .lines()
+            .chain(MAINTAINING.lines())
+            .filter(|line| line.starts_with("  ") && !line.starts_with("   "))
+        {
             let command = line.split_whitespace().next().unwrap();
             listed.entry(command).or_default().extend(options(line));
         }
@@ -154,7 +162,10 @@ mod tests {
             let usage = text(command).lines().find(|line| line.starts_with("Usage: ")).unwrap();
             assert_eq!(usage.split_whitespace().nth(3), Some(*command), "{usage}");
             assert_eq!(asked("help", &[command]), Ok(Some(text(command))));
-            assert!(*command == "preprocess" || USAGE.contains(&format!("\n  {command} ")));
+            assert!(
+                *command == "preprocess"
+                    || [USAGE, MAINTAINING].concat().contains(&format!("\n  {command} "))
+            );
         }
         assert!(asked("exercise", &["4", "--help"]).unwrap().unwrap().starts_with("Exercise 4"));
         assert!(python_names().iter().all(|name| text("new").contains(name)));
@@ -180,7 +191,7 @@ mod tests {
             include_str!("../../paper/src/main.rs"),
             include_str!("../../checks/src/main.rs"),
             include_str!("../../maintenance/src/main.rs"),
-            include_str!("../../checks/src/bless.rs"),
+            include_str!("../../maintenance/src/bless.rs"),
         ];
         let taken = sources.into_iter().flat_map(|source| after(source, "Arg::Long(\""));
         let listed = tools().flat_map(|command| after(text(command), "  --"));

@@ -6,7 +6,6 @@ pub mod compile;
 pub mod course;
 pub mod examples;
 pub mod exercise;
-pub mod files;
 mod help;
 pub mod list;
 pub mod names;
@@ -93,6 +92,8 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
         ("preprocess", _) => programs::preprocess(&arguments),
         (command, Some(Handler::Tool(program))) => {
             help::check_options(command, &arguments)?;
+            let is_for_maintainers = is_for_maintainers(command, &arguments);
+            let program = if is_for_maintainers { "maintenance" } else { program };
             programs::tool(program, command, &arguments)
         }
         (command, Some(Handler::Program)) => programs::run(command, &arguments),
@@ -100,6 +101,17 @@ fn run(mut arguments: Vec<OsString>) -> Result<(), String> {
             Err(format!("invalid option '{option}'; try `cargo book help`"))
         }
         (unknown, _) => Err(not_a_command(unknown)),
+    }
+}
+
+/// Returns whether a command that owners use too is meant in one of its forms for maintainers.
+fn is_for_maintainers(command: &str, arguments: &[OsString]) -> bool {
+    let has = |option: &str| arguments.iter().any(|argument| argument == option);
+    let has_option = arguments.iter().any(|argument| argument.to_string_lossy().starts_with("--"));
+    match command {
+        "test" => has_option && !has("--solutions"),
+        "bless" => !has("--own"),
+        _ => false,
     }
 }
 

@@ -100,7 +100,8 @@ pub fn scenarios() -> Names {
 fn mutants(project: &Project) -> Names {
     let mut files = Vec::new();
     list_files(&project.code().join("zoo/src/mutants"), &mut files);
-    let tables: String = files.iter().filter_map(|(path, ..)| shell::read_text(path).ok()).collect();
+    let tables: String =
+        files.iter().filter_map(|(path, ..)| shell::read_text(path).ok()).collect();
     let heads = tables.lines().filter_map(|line| line.split_once("\" breaks "));
     Names::new("mutant", heads.filter_map(|(name, _)| name.trim().strip_prefix('"')))
 }
@@ -131,5 +132,4 @@ mod tests {
         }
         assert!(names.check("paxos").unwrap_err().ends_with("; there are fifo-link, link, raft"));
     }
-
 }

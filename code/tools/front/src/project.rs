@@ -81,6 +81,11 @@ impl Project {
         self.root.join("code")
     }
 
+    /// Returns the folder of the scripts, styles and compiled modules that pages load.
+    pub fn web(&self) -> PathBuf {
+        self.code().join("web")
+    }
+
     /// Returns cargo's target folder, in which the tools have their own folders, too.
     pub fn target(&self) -> PathBuf {
         let ask = || match shell::Folders::of(&mut self.cargo("metadata")) {

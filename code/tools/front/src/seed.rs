@@ -2,7 +2,7 @@
 
 use std::env;
 
-use toml::{Table, Value};
+use toml::de::{DeTable, DeValue};
 
 use crate::project::Project;
 
@@ -26,10 +26,17 @@ pub(crate) fn seed(project: &Project) -> Result<Option<String>, String> {
 
 /// Returns the key `seed` of `[preprocessor.notebook]`.
 fn in_book(text: &str) -> Result<Option<String>, String> {
-    let book = Value::from(text.parse::<Table>().map_err(|error| error.to_string())?);
-    let seed =
-        ["preprocessor", "notebook", "seed"].iter().try_fold(&book, |table, key| table.get(key));
-    Ok(seed.map(|seed| seed.as_str().map_or_else(|| seed.to_string(), String::from)))
+    let book = DeTable::parse(text).map_err(|error| error.to_string())?.into_inner();
+    let notebook = book.get("preprocessor").and_then(|all| all.get_ref().get("notebook"));
+    let Some(seed) = notebook.and_then(|keys| keys.get_ref().get("seed")) else { return Ok(None) };
+    let number = seed.get_ref().as_integer();
+    let number =
+        number.and_then(|number| u64::from_str_radix(number.as_str(), number.radix()).ok());
+    Ok(Some(match (number, seed.get_ref()) {
+        (Some(number), _) => number.to_string(),
+        (None, DeValue::String(seed)) => seed.to_string(),
+        (None, _) => text[seed.span()].to_owned(),
+    }))
 }
 
 #[cfg(test)]

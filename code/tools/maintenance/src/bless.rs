@@ -1,15 +1,14 @@
-//! `cargo book bless`: renews the generated files that are [stale](checks::stale).
+//! `cargo book bless`: renews the generated files that are [stale](crate::stale).
 
+use crate::stale::{Generated, Kind, Scope};
 use anyhow::{Error, Result, ensure};
-use book::command::{project, unexpected};
-use checks::downloads::date_own_cards;
-use checks::stale::{Generated, Kind, Scope};
-use checks::tables;
 use front::names;
 use lexopt::{Arg, Parser};
+use site::command::{project, unexpected};
 use snippets::passes::is_fresh_run;
 
-pub(crate) fn run(mut arguments: Parser) -> Result<()> {
+/// Runs the command with these arguments.
+pub fn run(mut arguments: Parser) -> Result<()> {
     let project = project()?;
     let mut kinds: Vec<_> = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Modules).collect();
     let mut topic = None;
@@ -19,10 +18,6 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
             Arg::Long("all") => (kinds, all) = (Kind::ALL.into(), true),
             Arg::Long("outputs") => kinds = vec![Kind::Stamp, Kind::Map, Kind::Outputs, Kind::Runs],
             Arg::Long("tables") => kinds = vec![Kind::Tables, Kind::CardTimes],
-            Arg::Long("own") => {
-                tables::bless_own(&project)?.iter().for_each(|name| println!("{name} rewritten"));
-                return date_own_cards(&project);
-            }
             Arg::Value(name) if topic.is_none() => {
                 topic = Some(name.to_string_lossy().into_owned());
             }

@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use front::project::Project;
 use notes::problem::Problem;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 /// Runs the browser tests with `npm`.
 pub(crate) fn check(project: &Project) -> Result<CheckResult> {

@@ -17,12 +17,12 @@ use notes::problem::Problem;
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde::Deserialize;
 
-use crate::CheckResult;
+use checks::CheckResult;
 use snapshot::Snapshot;
 use typing::Terminal;
 
 /// The file that says how to type the commands that cannot be typed as they are printed.
-const FILE: &str = "code/tools/checks/commands.toml";
+const FILE: &str = "code/tools/maintenance/commands.toml";
 
 /// The beginnings of commands.
 const PROGRAMS: [&str; 4] = ["cargo ", "mdbook ", "check-history ", "cd code"];

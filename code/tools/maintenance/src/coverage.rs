@@ -10,7 +10,7 @@ use notes::problem::Problem;
 use pages::index::glossary;
 use snippets::editable::editors;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 /// Looks for each algorithm's code and tests, each run's picture, each exercise's solution, and Rust that is never compiled.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {

@@ -4,7 +4,7 @@ use anyhow::Result;
 use front::project::Project;
 
 use crate::stale::{Generated, Kind};
-use crate::{CheckResult, Summary};
+use checks::{CheckResult, Summary};
 
 /// Makes the checks.
 pub fn run(project: &Project) -> Result<()> {

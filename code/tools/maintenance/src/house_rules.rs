@@ -7,9 +7,8 @@ use notes::page::Page;
 use snippets::externs::Externs;
 use snippets::recorded;
 
-use crate::{
-    CheckResult, Summary, coverage, marks, misfits, pseudocode, registry, rendered, tables,
-};
+use crate::{built_pages, coverage, marks, misfits, pseudocode, registry, tables};
+use checks::{CheckResult, Summary};
 
 /// `cargo book test --house-rules`.
 pub fn run(project: &Project) -> Result<()> {
@@ -29,11 +28,11 @@ pub(crate) fn check_pages(project: &Project, pages: &[Page], sum: &mut Summary) 
     sum.add("pseudocode", || pseudocode::check(project, pages));
     sum.add("mark schemes", || anyhow::Ok(marks::check(pages)));
     sum.add("languages of the blocks", || {
-        let mut plain = crate::marked_and_plain(project, pages).1;
+        let mut plain = checks::marked_and_plain(project, pages).1;
         plain.retain(|problem| is_of_the_course(&problem.file));
         anyhow::Ok(CheckResult::Checked(plain))
     });
-    sum.add("built pages", || rendered::check_course(project, pages));
+    sum.add("built pages", || built_pages::check(project, pages));
 }
 
 /// Checks what the pages show of the output of programs and of the compiler.

@@ -1,24 +1,24 @@
 //! `cargo book labs`: compiles the labs to WebAssembly, for the pages to load.
 //!
-//! Most chapters have two modules in `src/lab/generated`: one with their algorithms, and one that also has the broken
+//! Most chapters have two modules in `code/web/lab/generated`: one with their algorithms, and one that also has the broken
 //! variants. A module is a script that holds the WebAssembly as text, so that it also loads from a file.
 
 mod build;
-pub(crate) mod graders;
+pub mod graders;
 mod inputs;
 mod pack;
 mod share;
 mod toolchain;
 mod traces;
-pub(crate) mod viewer;
+pub mod viewer;
 mod wasm;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::stamps::{LABS, MODULES};
 use anyhow::{Context as _, Result};
 use checks::CheckResult;
-use checks::stamps::{LABS, MODULES};
 use front::project::Project;
 use notes::page::files_below;
 use rayon::prelude::*;
@@ -46,7 +46,7 @@ fn modules(project: &Project) -> Result<Vec<String>> {
 }
 
 /// Compiles and stamps the modules if they are stale, or if `in_any_case` is set.
-pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<()> {
+pub fn write(project: &Project, in_any_case: bool) -> Result<()> {
     if !in_any_case && LABS.check(project).is_none() {
         println!("The labs are up to date.");
         return Ok(());
@@ -67,7 +67,7 @@ pub(crate) fn write(project: &Project, in_any_case: bool) -> Result<()> {
 
 /// Makes a quick build of the modules, and checks that their runs match the native ones. Skipped if no compiler can
 /// target WebAssembly.
-pub(crate) fn compare(project: &Project) -> Result<CheckResult> {
+pub fn compare(project: &Project) -> Result<CheckResult> {
     let toolchain = match Toolchain::find() {
         Ok(toolchain) => toolchain,
         Err(why) => return Ok(CheckResult::Skipped(format!("{why:#}"))),
@@ -81,7 +81,7 @@ pub(crate) fn compare(project: &Project) -> Result<CheckResult> {
 }
 
 /// Checks that no committed module is stale, and then that the runs of the labs match the native ones.
-pub(crate) fn check(project: &Project) -> Result<CheckResult> {
+pub fn check(project: &Project) -> Result<CheckResult> {
     let mut problems: Vec<_> = MODULES.iter().filter_map(|module| module.check(project)).collect();
     if !problems.is_empty() {
         return Ok(CheckResult::Checked(problems));

@@ -67,8 +67,8 @@ fn third_party_crates(package: &str) -> BTreeSet<String> {
 fn each_crate_of_the_first_page_has_been_decided_on() {
     let decided = "anyhow arraydeque bitflags bumpalo foldhash hashbrown hashlink hmac-sha256 html5gum itoa libc \
         memchr percent-encoding pulldown-cmark pulldown-cmark-escape pulldown-latex same-file serde_core serde_json shlex similar \
-        serde_spanned strsim tinyvec toml toml_datetime toml_parser toml_writer unicase unicode-normalization walkdir winnow \
-        xxhash-rust yaml-rust2 zmij";
+        serde_spanned strsim sysinfo tinyvec toml toml_datetime toml_parser toml_writer unicase unicode-normalization walkdir winnow \
+        yaml-rust2 zmij";
     let mut compiled = third_party_crates("pages");
     compiled.retain(|name| !name.starts_with("windows") && !name.starts_with("winapi"));
     assert_eq!(
@@ -76,6 +76,22 @@ fn each_crate_of_the_first_page_has_been_decided_on() {
         decided.split_whitespace().map(String::from).collect(),
         "every reader waits for these crates: measure a new one with `waiting --first-minute` before you list it"
     );
+}
+
+#[test]
+fn a_newcomer_s_commands_compile_nothing_of_the_server_or_of_the_maintainers() {
+    let imports = imports();
+    for program in ["paper", "checks"] {
+        let compiled = reachable(&imports, program);
+        for package in ["book", "maintenance", "benches"] {
+            assert!(!compiled.contains(package), "{program} imports {package}");
+        }
+    }
+    let mut cargo = Project::find().unwrap().cargo("test");
+    cargo.args(["--no-run", "--message-format=json"]);
+    cargo.args(["--test=guarantees", "--test=designs", "--test=solved"]);
+    let compiled = artifacts(&shell::output_of(&mut cargo).unwrap());
+    assert!(compiled.iter().all(|artifact| artifact["target"]["name"] != "stateright"));
 }
 
 #[test]

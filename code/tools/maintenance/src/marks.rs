@@ -6,7 +6,7 @@ use front::course::PROBLEMS;
 use notes::page::Page;
 use notes::problem::Problem;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 /// The marks of a problem.
 const MARKS: u32 = 20;

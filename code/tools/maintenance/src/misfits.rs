@@ -10,7 +10,7 @@ use notes::page::files_below;
 use notes::problem::Problem;
 use snippets::externs::Externs;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 /// The programs, each beside a file with the line that the compiler must print.
 const FOLDER: &str = "tests/misfits";

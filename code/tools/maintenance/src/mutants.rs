@@ -42,7 +42,7 @@ const HARMLESS: &str = "tests/accepted.toml";
 
 /// The programs that should notice the mutants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NoticedBy {
+pub enum NoticedBy {
     /// The tests of the notebook.
     Tests,
     /// The graders of the projects that `cargo book new` starts.
@@ -164,7 +164,7 @@ struct Place {
 }
 
 /// Tries the mutants of these groups, or of all. Fails if a mutant survives without a reason on record.
-pub(crate) fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result<()> {
+pub fn run(project: &Project, by: NoticedBy, wanted: &[String]) -> Result<()> {
     if !cfg!(unix) {
         bail!(
             "mutants may loop forever, and only Linux and macOS limit their processor time; on Windows, use WSL"

@@ -9,8 +9,9 @@ use pages::index::outline::Outline;
 use pages::output::cards::{self, Card};
 use paper::deck;
 
-use super::{CheckResult, coverage, registry};
 use crate::tables;
+use crate::{coverage, registry};
+use checks::CheckResult;
 
 /// The ids under which readers and Anki have stored the course's cards.
 const IDS: &str = include_str!("../tests/card-ids.txt");
@@ -91,7 +92,7 @@ fn write(copy: &Fixture, name: &str, text: &str) {
 fn problems(copy: &Fixture) -> Vec<String> {
     let (project, pages) = (copy.project(), copy.pages());
     let links = |project: &_, pages: &_| {
-        book::links::check(project, pages).map(|(_, problems)| CheckResult::Checked(problems))
+        site::links::check(project, pages).map(|(_, problems)| CheckResult::Checked(problems))
     };
     let checks = [coverage::check, links];
     let results = checks.map(|check| check(project, &pages).unwrap());

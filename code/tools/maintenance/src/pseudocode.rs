@@ -12,7 +12,7 @@ use front::project::Project;
 use notes::page::{Page, sources_below};
 use notes::problem::Problem;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 const START: &str = "ANCHOR: pseudocode";
 const END: &str = "ANCHOR_END: pseudocode";

@@ -7,7 +7,7 @@ use notes::problem::Problem;
 use pages::index::outline;
 use pages::output::cards;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 /// Looks for the files of the algorithms, the exercises and their programs, and the videos. A question that cannot be
 /// read, or an exercise whose number is taken, is a problem on a page of the course. The build warns of the others.

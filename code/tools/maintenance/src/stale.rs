@@ -26,7 +26,8 @@ use snippets::externs::Externs;
 use snippets::recorded;
 
 use crate::stamps::MODULES;
-use crate::{Mode, downloads, tables};
+use crate::tables;
+use checks::{Mode, downloads};
 use golden::{Keys, Writer};
 
 /// A kind of generated file.
@@ -126,11 +127,7 @@ impl<'a> Generated<'a> {
             Vec::from_iter(is_stale.then(|| Problem::new(file, "is out of date")))
         };
         let found = match kind {
-            Kind::Stamp => {
-                let stamp =
-                    shell::read_text(project.root().join(originals::FILE)).unwrap_or_default();
-                file_if(originals::FILE, stamp.lines().ne(originals::current(project)?.lines()))
-            }
+            Kind::Stamp => file_if(originals::FILE, originals::is_stale(project)?),
             Kind::Map => file_if(sources::FILE, SourceMap::read(project) != self.derived()?.0),
             Kind::Outputs => recorded::fresh::stale(project, pages)?,
             Kind::Runs => runs::recorded::check(project, pages).1,
@@ -219,7 +216,7 @@ impl<'a> Generated<'a> {
             // The tests of the graded projects read what this writes.
             self.renew(Kind::Tables, scope)?;
             for tests in golden::tests_before(round).into_iter().chain([golden::tests_of(round)]) {
-                crate::run_only(&crate::compile(self.project, tests)?, Mode::Bless).map_err(
+                checks::run_only(&checks::compile(self.project, tests)?, Mode::Bless).map_err(
                     |_| anyhow!("a test fails, so some golden files may not be rewritten"),
                 )?;
             }

@@ -12,9 +12,9 @@ use anyhow::{Context as _, Result};
 use front::project::Project;
 use notes::page::Page;
 use notes::problem::Problem;
-use pages::index::code_hash;
 use pages::index::sources::{Key, derive};
 use pages::steps::{edited_labs, page_judge};
+use stamp::Stamp;
 
 use manifests::Packages;
 
@@ -36,7 +36,7 @@ pub struct Module {
 
 /// The engines of the labs.
 pub const LABS: Module = Module {
-    path: "src/lab/generated",
+    path: "code/web/lab/generated",
     stamp: edited_labs::STAMP,
     key: Some(Key::Module("labs")),
     command: "labs",
@@ -52,7 +52,7 @@ pub const PYTHON: Module = Module {
 
 /// The viewer of the runs that *Edit and run* reports.
 pub const VIEWER: Module = Module {
-    path: "src/lab/generated/viewer.js",
+    path: "code/web/lab/generated/viewer.js",
     stamp: "code/live/viewer/sources.txt",
     key: Some(Key::Module("viewer")),
     command: "labs --viewer",
@@ -81,11 +81,11 @@ impl Module {
     }
 
     fn write(&self, project: &Project, inputs: &BTreeSet<String>) -> Result<()> {
+        let mut stamp = stamp_of(project, inputs);
         // The standard library is compiled, too, and has a lock file of its own.
-        let is_foreign = |line: &String| line.starts_with(PACKAGE) && line.ends_with(ABSENT);
-        let own = lines(project, inputs).into_iter().filter(|line| !is_foreign(line));
-        let own = own.map(|line| file_in(&line).to_owned()).collect();
-        let lines: String = lines(project, &own).into_iter().map(|line| line + "\n").collect();
+        stamp.0.retain(|input, hash| !input.starts_with(PACKAGE) || hash != ABSENT);
+        // The hash of a package depends on which others are among the inputs.
+        let lines = stamp_of(project, &stamp.0.into_keys().collect()).to_string();
         fs::write(project.root().join(self.stamp), self.header(&lines) + "\n" + &lines)
             .context(self.stamp)
     }
@@ -110,11 +110,9 @@ impl Module {
                 self.stamp
             ));
         }
-        let stamped: BTreeSet<_> = body.lines().collect();
-        let files = stamped.iter().map(|line| file_in(line).to_owned()).collect();
-        let now = lines(project, &files);
-        let changed = now.iter().filter(|line| !stamped.contains(line.as_str()));
-        let changed: Vec<_> = changed.map(|line| file_in(line)).collect();
+        let stamped = Stamp::parse(body);
+        let now = stamp_of(project, &stamped.0.keys().cloned().collect());
+        let changed = stamped.changed(&now);
         let names = match changed.len() {
             0 => return None,
             1..=NAMED => changed.join(", "),
@@ -125,26 +123,20 @@ impl Module {
 
     /// Returns the first line of a stamp. Its checksum reveals an edit by hand, and a merge of two stamps.
     fn header(&self, body: &str) -> String {
-        format!("# Made by `cargo book {}`, checksum {}", self.command, code_hash::of_bytes(body))
+        format!("# Made by `cargo book {}`, checksum {}", self.command, stamp::of_bytes(body))
     }
 }
 
-fn file_in(line: &str) -> &str {
-    line.rsplit_once(' ').map_or(line, |(file, _)| file)
-}
-
-/// Returns a line with the name and the hash of each input.
-fn lines(project: &Project, inputs: &BTreeSet<String>) -> Vec<String> {
+/// Returns the stamp of these inputs as they are.
+fn stamp_of(project: &Project, inputs: &BTreeSet<String>) -> Stamp {
     let packages = Packages(inputs.iter().filter_map(|it| it.strip_prefix(PACKAGE)).collect());
     let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap_or_default();
     let lock = lock.parse().unwrap_or_default();
     let hash = |input: &str| match input.strip_prefix(PACKAGE) {
-        Some(package) => {
-            packages.locked(&lock, package).map_or(ABSENT.to_owned(), code_hash::of_bytes)
-        }
+        Some(package) => packages.locked(&lock, package).map_or(ABSENT.to_owned(), stamp::of_bytes),
         None => hash(project, input, &packages),
     };
-    inputs.iter().map(|input| format!("{input} {}", hash(input))).collect()
+    Stamp(inputs.iter().map(|input| (input.clone(), hash(input))).collect())
 }
 
 /// Returns the hash of a file. Comments do not count in Rust and TOML; any other file is data, and is embedded whole.
@@ -152,15 +144,15 @@ fn hash(project: &Project, file: &str, packages: &Packages<'_>) -> String {
     let Ok(bytes) = fs::read(project.root().join(file)) else { return ABSENT.to_owned() };
     let (text, _) = shell::decode_lossy(&bytes);
     match file.rsplit('.').next() {
-        Some("rs") => code_hash::of_rust(&text),
+        Some("rs") => stamp::of_rust(&text),
         Some("toml") => match text.parse::<toml::Table>() {
             Ok(mut table) => {
                 packages.trim(&mut table);
-                code_hash::of_bytes(serde_json::json!(table).to_string())
+                stamp::of_bytes(serde_json::json!(table).to_string())
             }
-            Err(_) => code_hash::of_bytes(&bytes),
+            Err(_) => stamp::of_bytes(&bytes),
         },
-        _ => code_hash::of_bytes(&bytes),
+        _ => stamp::of_bytes(&bytes),
     }
 }
 

@@ -43,11 +43,6 @@ pub fn bless(project: &Project) -> Result<Vec<String>> {
     write(project, files)
 }
 
-/// Like [`bless`], but writes only to the folder `own`, whatever the notebook has.
-pub fn bless_own(project: &Project) -> Result<Vec<String>> {
-    write(project, compare_own(project)?)
-}
-
 fn write(project: &Project, files: Vec<File>) -> Result<Vec<String>> {
     let edited: Vec<_> =
         files.iter().flat_map(|file| &file.edited).map(Problem::to_string).collect();
@@ -60,7 +55,7 @@ fn write(project: &Project, files: Vec<File>) -> Result<Vec<String>> {
         if fs::read_to_string(&path).is_ok_and(|old| old.contains("\r\n")) {
             wanted = wanted.replace('\n', "\r\n");
         }
-        front::files::replace(&path, wanted).with_context(|| name.clone())?;
+        shell::replace(&path, wanted).with_context(|| name.clone())?;
         changed.push(name);
     }
     Ok(changed)

@@ -15,7 +15,8 @@ use pages::index::zoo::Zoo;
 use snippets::editable::{Editor, Program, editors};
 use snippets::externs::Externs;
 
-use crate::{side_by_side, variants};
+use crate::variants;
+use checks::side_by_side;
 
 struct Notebook {
     project: Project,

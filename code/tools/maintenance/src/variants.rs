@@ -19,7 +19,7 @@ use serde_json::json;
 use snippets::externs::Externs;
 use snippets::snippets_of;
 
-use crate::CheckResult;
+use checks::CheckResult;
 
 const DRIVER: &str = include_str!("variants/driver.rs");
 

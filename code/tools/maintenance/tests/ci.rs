@@ -16,7 +16,6 @@ fn repository(more: &str) -> Fixture {
     let fixture = Fixture::new(&[
         (".ci/run", &read(".ci/run")),
         (".ci/checks", &(read(".ci/checks") + stubs + more)),
-        (".ci/resume", &read(".ci/resume")),
         (".ci/install-mdbook", &read(".ci/install-mdbook")),
         (".gitignore", "/target"),
         (".ci/pull-request", &read(".ci/pull-request")),
@@ -106,9 +105,7 @@ fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
             "mkdir own src/python; touch README.md own/a src/'ä b.md' src/a.png src/python/a.md",
             "cargo book test",
         ),
-        ("touch src/python/a.js", "stamps"),
-        ("mkdir src/edit; touch src/edit/a.js", "stamps"),
-        ("mkdir src/search; touch src/search/a.js", "stamps"),
+        ("mkdir code/web; touch code/web/a.js", "stamps"),
         ("touch src/c.md book.toml", "stamps"),
         ("mv code/lib.rs src/lib.md", "stamps"),
     ] {
@@ -116,72 +113,6 @@ fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
         assert_eq!(checks_in(&shell(&repository, &command).1)[0], first_check, "{change}");
     }
     assert_eq!(shell(&repository, ".ci/pull-request no-such-commit"), (false, String::new()));
-}
-
-#[test]
-#[ignore = "needs git"]
-fn a_plain_run_resumes_too_but_a_named_check_always_runs() {
-    let repository = repository("");
-    assert!(checks_in(&shell(&repository, ".ci/run").1).contains(&"library"));
-    assert_eq!(checks_in(&shell(&repository, ".ci/run").1), ["leftovers"]);
-    let after_an_edit = shell(&repository, "touch code/CONTRIBUTING.md; .ci/run").1;
-    let ran = checks_in(&after_an_edit);
-    assert!(
-        ran.contains(&"tools") && !ran.contains(&"library") && !ran.contains(&"grader"),
-        "{ran:?}"
-    );
-    assert_eq!(checks_in(&shell(&repository, ".ci/run library").1), ["library"]);
-}
-
-#[test]
-#[ignore = "needs git"]
-fn all_resumes_with_the_checks_that_have_not_passed_on_these_files() {
-    let repository = repository(
-        "check_api() { echo ran api; false; echo too late; }\ncheck_webkit() { echo ran webkit; return $SKIPPED; }\n",
-    );
-    let few = "first=(book) later=(swarm webkit) beside=(api)";
-    let script = repository.project().root().join(".ci/run");
-    let text = fs::read_to_string(&script).unwrap();
-    fs::write(script, text.replace("\nesac\n", &format!("\nesac\n{few}\n"))).unwrap();
-    for (change, expected) in [
-        ("", "book swarm webkit api"),
-        ("", "webkit api"),
-        ("mkdir src; echo a >'src/ä b.md';", "book webkit api"),
-        ("git add .; git commit -qm a;", "webkit api"),
-        ("echo b >'src/ä b.md';", "book webkit api"),
-        ("touch unclaimed;", "book swarm webkit api"),
-        ("rm code/lib.rs;", "book swarm webkit api"),
-        ("DISTSYS_FRESH=1", "book swarm webkit api"),
-        ("CI=true", "book swarm webkit api"),
-    ] {
-        let (passes, said) = shell(&repository, &format!("{change} .ci/run all"));
-        let ran = checks_in(&said).into_iter().filter(|name| *name != "leftovers");
-        assert_eq!(ran.collect::<Vec<_>>().join(" "), expected, "{change}\n{said}");
-        assert!(!passes && !said.contains("too late"), "{said}");
-    }
-}
-
-#[test]
-#[ignore = "needs git"]
-fn a_browser_area_runs_again_only_for_its_inputs_but_always_in_ci() {
-    let repository = repository("");
-    shell(&repository, ".ci/run");
-    for (file, expected) in [
-        ("code/benches/a.rs", ""),
-        ("code/tests/link/main.rs", ""),
-        ("src/manual/a.md", "pages"),
-        ("code/src/algorithms/a.rs", "labs pages"),
-        ("src/python/a.js", "python pages"),
-        ("code/tests/golden/a.html", "labs python pages"),
-        ("code/tools/pages/src/a.rs", "labs python pages"),
-        ("unclaimed", "labs python pages"),
-    ] {
-        let said =
-            shell(&repository, &format!("mkdir -p $(dirname {file}); touch {file}; .ci/run")).1;
-        let areas = checks_in(&said).into_iter().filter_map(|name| name.strip_prefix("browser_"));
-        assert_eq!(areas.collect::<Vec<_>>().join(" "), expected, "{file}");
-    }
-    assert_eq!(shell(&repository, "CI=true .ci/run").1.matches("ran browser_").count(), 3);
 }
 
 #[test]

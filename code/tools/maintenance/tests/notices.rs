@@ -23,16 +23,16 @@ fn every_third_party_crate_in_the_labs_has_a_notice() {
     let crates: Vec<_> = crates.filter(|(package, _)| !package.ends_with(')')).collect();
     assert!(crates.iter().any(|(package, _)| package.starts_with("serde ")), "{tree}");
 
-    let notices = fs::read_to_string(project.src().join("lab/NOTICES.txt")).unwrap();
+    let notices = fs::read_to_string(project.web().join("lab/NOTICES.txt")).unwrap();
     for (package, licence) in crates {
         let name = package.split(' ').next().unwrap();
         assert!(
             notices.lines().any(|line| line.starts_with(&format!("{name} <"))),
-            "the labs contain {name}: add its address and its copyright lines to src/lab/NOTICES.txt"
+            "the labs contain {name}: add its address and its copyright lines to code/web/lab/NOTICES.txt"
         );
         assert!(
             licence.contains("MIT") && !licence.contains("AND"),
-            "{name} is under {licence}, but src/lab/NOTICES.txt says that every crate is used under MIT"
+            "{name} is under {licence}, but code/web/lab/NOTICES.txt says that every crate is used under MIT"
         );
     }
 }

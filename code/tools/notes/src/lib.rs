@@ -6,7 +6,6 @@ pub mod document;
 #[cfg(any(test, feature = "fixture"))]
 #[allow(clippy::unwrap_used, reason = "a helper of a test may fail as the test does")]
 pub mod fixture;
-pub mod hash;
 pub mod html;
 pub mod include;
 pub mod marks;

@@ -8,11 +8,11 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
-use front::files::update;
 use front::project::Project;
+use shell::update;
 
 use crate::document::{Document, Edits, Fence};
-use crate::hash::sha256;
+use stamp::sha256;
 
 /// The record, from the root of the notebook.
 pub const FILE: &str = "own/rust-blocks.txt";

@@ -13,6 +13,8 @@ pub struct Problem {
     pub what: String,
 }
 
+cache::kept!(Problem { file, line, what });
+
 impl Problem {
     /// Creates a problem of a whole file.
     pub fn new(file: &str, what: impl Into<String>) -> Self {

@@ -5,21 +5,19 @@
 //! [`Cache::depend_on`]; [`Inputs`] records the other questions. `tools/book/tests/stale.rs` tests the whole.
 
 mod inputs;
-mod kept;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::{env, fs};
 
+use ::cache::Store;
 use anyhow::Result;
-use front::files::replace;
+use front::programs::PREPROCESSOR;
 use front::project::Project;
-use xxhash_rust::xxh64::Xxh64;
 
+pub(crate) use ::cache::{Kept, hash, kept};
 pub(crate) use inputs::{Input, Inputs};
-pub(crate) use kept::{Kept, kept};
 
 /// The folder of all results, below that of all build results. Deleting it does no harm.
 pub(crate) const FOLDER: &str = "pages";
@@ -28,7 +26,7 @@ pub(crate) const FOLDER: &str = "pages";
 pub(crate) struct Cache<'a> {
     pub(crate) inputs: Inputs<'a>,
     /// The folder of the results, and the version of this program. Without them, nothing is kept.
-    store: Option<(PathBuf, String)>,
+    store: Option<(Store, String)>,
 }
 
 impl<'a> Cache<'a> {
@@ -37,16 +35,18 @@ impl<'a> Cache<'a> {
         Self { inputs: Inputs::new(project), store: None }
     }
 
-    /// Opens the results of this program. Builds with and without `solutions` share none.
+    /// Opens the results of the preprocessor. Builds with and without `solutions` share none.
     pub(crate) fn open(project: &'a Project, solutions: bool) -> Self {
         let store = || {
-            let program = env::current_exe().ok()?;
+            // A tool that is compiled together with the preprocessor makes the same results.
+            let program =
+                env::var_os(PREPROCESSOR).map_or_else(env::current_exe, |it| Ok(it.into())).ok()?;
             let file = fs::metadata(&program).ok()?;
             let copy = if solutions { "shown" } else { "hidden" };
             let name = format!("{}-{copy}", program.file_stem()?.display());
             let folder = project.target().join(FOLDER).join(name);
             fs::create_dir_all(&folder).ok()?;
-            Some((folder, format!("{} {:?}", file.len(), file.modified().ok()?)))
+            Some((Store(folder), format!("{} {:?}", file.len(), file.modified().ok()?)))
         };
         Self { store: store(), ..Self::none(project) }
     }
@@ -95,57 +95,41 @@ impl<'a> Cache<'a> {
         arguments: &[&str],
         make: impl FnOnce() -> Result<T>,
     ) -> Result<T> {
-        let Some((folder, program)) = &self.store else { return make() };
-        let (file, key) =
-            (folder.join(hash(&[name])), hash(&[&[program, name], arguments].concat()));
-        self.inputs.of(|| self.load(&file, &key).map_or_else(|| self.make(&file, &key, make), Ok)).0
+        let Some((store, program)) = &self.store else { return make() };
+        let key = hash(&(program, name, arguments));
+        let load_or_make = || {
+            if let Some((states, result)) = store.load(name, &key)
+                && self.adopt(states)
+            {
+                return Ok(result);
+            }
+            // The inputs of an outdated result do not count.
+            self.inputs.asked.take();
+            let result = make().inspect_err(|_| self.keep_nothing())?;
+            let Some(states) = self.states() else { return Ok(result) };
+            let entry = (states, result);
+            store.save(name, &key, &entry);
+            Ok(entry.1)
+        };
+        self.inputs.of(load_or_make).0
     }
 
-    fn load<T: Kept>(&self, file: &Path, key: &str) -> Option<T> {
-        T::read(&mut self.valid(&fs::read_to_string(file).ok()?, key)?)
-    }
-
-    fn make<T: Kept>(&self, file: &Path, key: &str, make: impl FnOnce() -> Result<T>) -> Result<T> {
-        // The inputs of an outdated result do not count.
-        self.inputs.asked.take();
-        let result = make();
-        if result.is_err() {
-            self.keep_nothing();
-        }
-        if let (Ok(result), Some(mut text)) = (&result, self.heading(key)) {
-            result.write(&mut text);
-            // A result that cannot be stored is made again.
-            let _ = replace(file, text);
-        }
-        result
-    }
-
-    /// Returns the start of a result's file: its key, and the state of each input that has been read.
-    fn heading(&self, key: &str) -> Option<String> {
+    /// Returns the state of each input that has been read, unless one cannot be relied on.
+    fn states(&self) -> Option<States> {
         let inputs = BTreeSet::clone(&self.inputs.asked.borrow());
-        let states = inputs.into_iter().map(|input| Some((self.inputs.state(&input)?, input)));
-        let mut text = String::new();
-        (key.to_owned(), states.collect::<Option<Vec<_>>>()?).write(&mut text);
-        Some(text)
+        inputs.into_iter().map(|input| Some((self.inputs.state(&input)?, input))).collect()
     }
 
-    /// Returns the rest of a result's file, if its heading still holds.
-    fn valid<'t>(&self, mut stored: &'t str, key: &str) -> Option<&'t str> {
-        let (stored_key, states): (String, Vec<(String, Input)>) = Kept::read(&mut stored)?;
+    /// Returns whether the inputs of a stored result are unchanged. If so, they count as read.
+    fn adopt(&self, states: States) -> bool {
         let holds =
-            |(state, input): &(String, Input)| self.inputs.state(input).as_ref() == Some(state);
-        (stored_key == key && states.iter().all(holds)).then(|| {
+            states.iter().all(|(state, input)| self.inputs.state(input).as_ref() == Some(state));
+        if holds {
             self.inputs.asked.borrow_mut().extend(states.into_iter().map(|(_, input)| input));
-            stored
-        })
+        }
+        holds
     }
 }
 
-pub(crate) fn hash(parts: &[&str]) -> String {
-    let mut hasher = Xxh64::new(0);
-    for part in parts {
-        hasher.update(&part.len().to_le_bytes());
-        hasher.update(part.as_bytes());
-    }
-    format!("{:x}", hasher.digest())
-}
+/// Inputs, each after its state.
+type States = Vec<(String, Input)>;

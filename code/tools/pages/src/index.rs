@@ -1,6 +1,5 @@
 //! What the pages need to know of each other: the facts of each, joined in the [`outline`].
 
-pub mod code_hash;
 pub mod exercises;
 pub(crate) mod facts;
 pub mod glossary;

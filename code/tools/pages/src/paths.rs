@@ -12,7 +12,7 @@ pub(crate) const GLOSSARY: &str = "glossary.md";
 /// The page that shows the cards and holds the questions on the exercises, below `src/`.
 pub(crate) const REVIEW: &str = "review.md";
 /// The template for the head of all pages, from the root of the notebook. Every build writes it, and git ignores it.
-pub const HEAD: &str = "code/tools/book/theme/head.hbs";
+pub const HEAD: &str = "code/web/theme/head.hbs";
 
 /// The record of the imported files, from the root of the notebook. It is outside `src/`, so that the names of unlisted
 /// notes are not published.

@@ -6,9 +6,9 @@ use std::path::Path;
 use std::{env, fs};
 
 use anyhow::{Context as _, Result, ensure};
-use book::book_toml;
 use front::project::Project;
 use pages::output::stage;
+use site::book_toml;
 
 use crate::swap::Turn;
 

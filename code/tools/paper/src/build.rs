@@ -4,13 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Error, Result, anyhow, ensure};
-use book::command::{project, unexpected};
-use book::{book_toml, mdbook, offers, pyodide};
 use front::course::{Chapter, Course};
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
 use pages::index::public::Publication;
+use site::command::{project, unexpected};
+use site::{book_toml, mdbook, offers, pyodide};
 
 use crate::swap::Turn;
 use crate::{deck, paper, published};
@@ -19,7 +19,7 @@ use crate::{deck, paper, published};
 pub const FOLDER: &str = "book";
 
 /// Builds the notebook in `folder`, below that of all build results.
-pub fn build(folder: &str) -> Result<()> {
+pub fn site(folder: &str) -> Result<()> {
     let site = project()?.target().join(folder);
     let turn = Turn::wait_for(&site)?;
     let project = &public_part()?;

@@ -1,6 +1,6 @@
 //! The cards of the page *Review* as a deck for Anki, with their pictures: a ZIP archive with a database in it.
 
-mod archive;
+pub(crate) mod archive;
 mod attachments;
 mod collection;
 mod sqlite;
@@ -11,14 +11,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Error, Result, bail};
-use book::book_toml;
 use front::course::Course;
 use front::project::Project;
 use pages::index::outline::Outline;
 use pages::output::cards::{self, Card};
 use pages::output::settings::Settings;
 use serde_json::json;
-use sha2::{Digest, Sha256};
+use site::book_toml;
 
 use crate::tree::{Node, parse, write};
 use attachments::Media;
@@ -29,7 +28,7 @@ use times::{Record, Times};
 const NAME: &str = "Distributed Systems, runnable";
 /// The first file in the archive.
 const COLLECTION: &str = "collection.anki2";
-const LOOKS: &str = include_str!("../../../live/theme/runs.css");
+const LOOKS: &str = include_str!("../../../web/theme/runs.css");
 
 /// A card's drawn pictures: the name of each file in Anki, and its content.
 type Pictures = BTreeMap<String, String>;
@@ -53,8 +52,7 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     let count = pictures.len();
     let pictures = pictures.into_values().enumerate();
     files.extend(pictures.map(|(i, picture)| (i.to_string(), picture)));
-    front::files::replace(file, archive::write(&files)?)
-        .with_context(|| file.display().to_string())?;
+    shell::replace(file, archive::write(&files)?).with_context(|| file.display().to_string())?;
     Ok((notes.len(), count))
 }
 
@@ -218,8 +216,7 @@ fn with_images(answer: &str, id: &str, pictures: &mut Pictures) -> String {
     let first = parts.next().unwrap_or_default().to_owned();
     parts.zip(1..).fold(first, |html, (part, i)| {
         let (picture, rest) = part.split_once("</svg>").unwrap_or((part, ""));
-        let id: String =
-            Sha256::digest(id).iter().take(6).map(|byte| format!("{byte:02x}")).collect();
+        let id = stamp::sha256(id, 12);
         let file = format!("distributed-systems-answer-{id}-{i}.svg");
         pictures.insert(file.clone(), alone(&format!("{OPENING}{picture}")));
         format!("{html}<img src=\"{file}\">{rest}")

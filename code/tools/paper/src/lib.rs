@@ -1,10 +1,10 @@
 //! The notebook to take away: the page for printing, the PDFs, and the deck for Anki.
 
 pub mod api;
+pub mod build;
 pub mod deck;
 mod paper;
 pub mod published;
-pub mod site;
 mod swap;
 mod tree;
 

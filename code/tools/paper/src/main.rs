@@ -4,23 +4,23 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
-use book::command::{self, no_more, project, unexpected};
-use book::{book_toml, offers};
 use lexopt::{Arg, Parser};
 use notes::problem::Problem;
 use pages::index::public::Publication;
-use paper::{api, deck, published, site};
+use paper::{api, build, deck, published};
+use site::command::{self, no_more, project, unexpected};
+use site::{book_toml, offers};
 
 fn main() -> ExitCode {
     command::main(|command, mut arguments| match command {
-        "build" => no_more(arguments).and_then(|()| site::build(site::FOLDER)),
-        "pdf" => site::pdf(arguments, site::FOLDER),
+        "build" => no_more(arguments).and_then(|()| build::site(build::FOLDER)),
+        "pdf" => build::pdf(arguments, build::FOLDER),
         "doc" => {
             let project = no_more(arguments).and_then(|()| project())?;
-            api::add_to(&project, &project.target().join(site::FOLDER))
+            api::add_to(&project, &project.target().join(build::FOLDER))
         }
         "cards" => deck(arguments),
-        offers::MAKE_DOWNLOADS => site::make_downloads(&project()?, arguments.value()?.as_ref()),
+        offers::MAKE_DOWNLOADS => build::make_downloads(&project()?, arguments.value()?.as_ref()),
         offers::DATE_CARDS => {
             let bless = if arguments.next()?.is_some() { deck::bless_own } else { deck::bless };
             bless(&project()?)?.iter().for_each(|name| println!("{name} rewritten"));
@@ -39,8 +39,8 @@ fn main() -> ExitCode {
             print!("{}", published::without_pdfs().unwrap_or_default());
             Ok(())
         }
-        published::BUILD => site::build(published::FOLDER),
-        published::PDF => site::pdf(arguments, published::FOLDER),
+        published::BUILD => build::site(published::FOLDER),
+        published::PDF => build::pdf(arguments, published::FOLDER),
         published::DOC => {
             let project = project()?;
             api::add_to(&project, &project.target().join(published::FOLDER))

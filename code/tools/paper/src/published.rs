@@ -19,8 +19,8 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use front::project::Project;
 use notes::problem::Problem;
 
+use crate::build;
 use crate::paper::Chromium;
-use crate::site;
 use secrets::Secrets;
 
 /// The folder in which the check builds the notebook, below that of all build results.
@@ -46,7 +46,7 @@ pub fn check(project: &Project, with_pdfs: bool) -> Result<Vec<Problem>> {
     let secrets = Secrets::of(project, &site)?;
     let said = build(if with_pdfs { PDF } else { BUILD }, "hidden")?;
     // The API documentation takes minutes to make, so it is searched only if the owner's site has it.
-    if project.target().join(site::FOLDER).join("api").exists() {
+    if project.target().join(build::FOLDER).join("api").exists() {
         build(DOC, "hidden")?;
     } else {
         eprintln!(

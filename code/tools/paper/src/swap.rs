@@ -61,7 +61,7 @@ mod tests {
     use std::thread;
 
     use anyhow::anyhow;
-    use front::files::replace;
+    use shell::replace;
 
     use super::*;
 

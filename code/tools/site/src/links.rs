@@ -100,7 +100,7 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
     match sources(&to).iter().find_map(|source| ids.get(source.as_path())) {
         Some(ids) if is_no_id || ids.contains(&id) => Ok(()),
         Some(_) => Err(format!("the link to {target}: there is no heading or element `{id}`")),
-        None if is_api_documentation(project, &to) => Ok(()),
+        None if is_api_documentation(project, &to) || is_in_web(project, &to) => Ok(()),
         None if to.is_dir() => Err(format!(
             "the link to {target} leads to a folder without a listed page or a public program: add a README.md there, or link to one of its files"
         )),
@@ -116,6 +116,11 @@ fn follow(project: &Project, from: &Path, target: &str, ids: &Ids<'_>) -> Result
 fn is_api_documentation(project: &Project, to: &Path) -> bool {
     let folder = project.src().join("api");
     to.starts_with(&folder) && !folder.exists() && to.extension() != Some("md".as_ref())
+}
+
+/// Returns whether a path leads to a file that the site gets from `code/web`.
+fn is_in_web(project: &Project, to: &Path) -> bool {
+    to.strip_prefix(project.src()).is_ok_and(|file| project.web().join(file).is_file())
 }
 
 /// The pages that a path may mean; a link may name a page as it will be published.

@@ -2,9 +2,7 @@
 //! part of mdBook that builds pages, and is compiled here.
 
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
-use std::thread::sleep;
-use std::time::Duration;
+use std::process::Command;
 use std::{env, fs};
 
 use anyhow::{Context as _, Error, Result, anyhow, bail};
@@ -12,9 +10,9 @@ use front::project::Project;
 use pages::output::preprocess::{ADDS_PYODIDE, MAY_BE_ABANDONED, ONLY, PREVIEW};
 use pages::output::stage;
 use pages::steps::runs::FAILED_RUN;
+use process::End;
 
 use crate::book_toml;
-use crate::serve::Build;
 
 /// The prefix of supported versions.
 const SERIES: &str = "0.5.";
@@ -22,8 +20,16 @@ const SERIES: &str = "0.5.";
 const OLDEST_PATCH: u32 = 2;
 /// The setting that turns off content hashes in file names, with which an edit would change every page.
 pub const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
-/// The interval at which a build is polled.
-const LOOK: Duration = Duration::from_millis(20);
+
+/// One build of the pages.
+pub struct Build<'a> {
+    /// Folder of the pages. Its former contents are deleted.
+    pub folder: &'a Path,
+    /// The pages to build, as in `ch01/page.md`, if not all. The others may be left empty.
+    pub only: Option<&'a [String]>,
+    /// Whether files have changed since the build began, so that it may end without a result.
+    pub is_outdated: &'a dyn Fn() -> bool,
+}
 
 /// Finds the program to use; where there is none, compiles it.
 pub fn find(project: &Project) -> Result<PathBuf> {
@@ -69,22 +75,10 @@ pub fn build_for_server(project: &Project, program: &Path, build: &Build<'_>) ->
     if let Some(pages) = build.only {
         mdbook.env(variable(ONLY), serde_json::json!(pages).to_string()).env("MDBOOK_LOG", "warn");
     }
-    let mut mdbook = mdbook.spawn().with_context(|| cannot_start(program))?;
-    wait(&mut mdbook, build.is_outdated)
-}
-
-/// Waits for the end of a build, or ends it once it is out of date.
-fn wait(mdbook: &mut Child, is_outdated: &dyn Fn() -> bool) -> Result<bool> {
-    let lost = "lost mdbook";
-    loop {
-        if let Some(status) = mdbook.try_wait().context(lost)? {
-            return judge(status.success()).map(|()| true);
-        }
-        if is_outdated() {
-            mdbook.kill().and_then(|()| mdbook.wait()).context(lost)?;
-            return Ok(false);
-        }
-        sleep(LOOK);
+    let end = process::run(&mut mdbook, |_| Ok((build.is_outdated)().then_some(())))?;
+    match end {
+        End::Exited(status) => judge(status.success()).map(|()| true),
+        End::Stopped(()) => Ok(false),
     }
 }
 

@@ -18,7 +18,7 @@ use pages::output::pyodide::{
 const PAUSES: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(4)];
 
 /// Returns a folder whose files have the right hashes. The error says what to do.
-pub(crate) fn folder(project: &Project) -> Result<PathBuf> {
+pub fn folder(project: &Project) -> Result<PathBuf> {
     get(project, Source::of(&setting()))
 }
 
@@ -163,7 +163,7 @@ mod tests {
             }
         });
         let folder = tempfile::tempdir().unwrap();
-        let (folder, hash) = (folder.path(), notes::hash::sha256("whole", 64));
+        let (folder, hash) = (folder.path(), stamp::sha256("whole", 64));
         download(folder, &PAUSES.map(|_| Duration::ZERO), || fetch(&address, folder, "a", &hash))?;
         Ok(fs::read_to_string(folder.join("a")).unwrap())
     }

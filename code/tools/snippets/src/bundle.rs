@@ -37,7 +37,7 @@ pub(crate) use write::{derive_without_serde, names_serde};
 /// The last line of a bundle that has the owner's crate.
 pub(crate) const OWN_IMPORT: &str = "#[allow(unused)] use distsys::my_code;\n";
 
-/// The items that `src/edit/program.js` calls in a program with a harness.
+/// The items that `code/web/edit/program.js` calls in a program with a harness.
 const FOR_EDITOR: &str = "use distsys::harness::{print_text, run_for_page};";
 
 /// The constant of the harness that decides whether the compiler generates the code of its text report.

@@ -1,6 +1,4 @@
-//! Runs a program or the tests from a page, and stops them if they hang. A [`Stopwatch`] measures their time.
-
-mod descendants;
+//! Runs a program or the tests from a page, and stops them if they hang.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -11,7 +9,7 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use anyhow::{Context as _, Result};
-use shell::Stopwatch;
+use process::{End, Usage};
 
 /// The environment variable that gives a program or a test more seconds than [`MINUTE`].
 const VARIABLE: &str = "DISTSYS_TEST_TIMEOUT";
@@ -22,6 +20,9 @@ const OVERDUE: &str = " has been running for over 60 seconds";
 
 /// A program that prints more bytes than this is stopped, too.
 const MOST_OUTPUT: u64 = 64 << 20;
+
+/// So is a program on a page whose processes occupy more bytes than this.
+const MOST_MEMORY: u64 = 2 << 30;
 
 /// The number of bytes of a program's output that are kept.
 const KEPT: usize = 1 << 20;
@@ -71,7 +72,7 @@ pub fn whole_output_in_time(
     let limit = limit()?;
     let open = |file: &Path| File::open(file).with_context(|| file.display().to_string());
     program.stdin(input.map(open).transpose()?.map_or_else(Stdio::null, Stdio::from));
-    watched(program, folder, |_, spent| (spent > limit).then(|| "it".to_owned()))
+    watched(program, folder, MOST_MEMORY, |_, spent| (spent > limit).then(|| "it".to_owned()))
 }
 
 /// Runs a command that runs Rust's test harness. Each test has its own time, and compiling them does not count.
@@ -82,7 +83,7 @@ pub(crate) fn tests_in_time(tests: &mut Command, folder: &Path) -> Result<Ended>
         tests.env("RUST_TEST_THREADS", threads.to_string());
     }
     let (limit, mut readings, mut began) = (limit()?, Vec::new(), BTreeMap::new());
-    watched(tests.stdin(Stdio::null()), folder, |said, spent| {
+    watched(tests.stdin(Stdio::null()), folder, u64::MAX, |said, spent| {
         readings.push((Instant::now(), spent));
         // A test that has just become overdue began a minute ago.
         let earlier = readings.iter().rfind(|(at, _)| at.elapsed() >= MINUTE);
@@ -106,34 +107,37 @@ fn overdue(said: &str) -> impl Iterator<Item = &str> {
 fn watched(
     program: &mut Command,
     folder: &Path,
+    most_memory: u64,
     mut what_hangs: impl FnMut(&str, Duration) -> Option<String>,
 ) -> Result<Ended> {
     let path = folder.join("output.txt");
     let file = File::create(&path).with_context(|| path.display().to_string())?;
     let output = || fs::read(&path).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
     program.stdout(file.try_clone()?).stderr(file.try_clone()?);
-    let child = program.env_remove("RUST_BACKTRACE").spawn();
-    let mut child =
-        child.with_context(|| format!("cannot start {}", program.get_program().display()))?;
-    let (mut stopped, mut hanging, mut looked) = (None, None, Instant::now());
-    let mut stopwatch = Stopwatch::start(child.id());
-    while stopped.is_none() && child.try_wait()?.is_none() {
-        thread::sleep(Duration::from_millis(5));
-        let spent = stopwatch.spent();
+    let (mut hanging, mut looked) = (None, Instant::now());
+    let hang = too_long("")?;
+    let reason_to_stop = |usage: &Usage| {
         if file.metadata()?.len() > MOST_OUTPUT {
-            stopped = Some(format!("it was stopped after printing {} MB", MOST_OUTPUT >> 20));
-        } else if looked.elapsed() > Duration::from_secs(1) {
-            (hanging, looked) = (what_hangs(&output()?, spent), Instant::now());
-            stopped = hanging.as_deref().map(too_long).transpose()?;
+            return Ok(Some(format!("it was stopped after printing {} MB", MOST_OUTPUT >> 20)));
         }
-    }
-    let was_stopped = stopped.is_some();
-    if was_stopped {
-        descendants::kill(child.id());
-        child.kill()?;
-    }
-    let has_passed = child.wait()?.success();
-    let said = stopped.map_or_default(|why| why + "\n") + &output()?;
+        if usage.memory > most_memory {
+            return Ok(Some(format!(
+                "it was stopped after using {} GB of memory",
+                most_memory >> 30
+            )));
+        }
+        // The output may be long, so it is read only once a second.
+        if looked.elapsed() > Duration::from_secs(1) {
+            hanging = what_hangs(&output()?, usage.spent());
+            looked = Instant::now();
+        }
+        Ok(hanging.as_ref().map(|what| format!("{what}{hang}")))
+    };
+    let (has_passed, was_stopped, said) =
+        match process::run(program.env_remove("RUST_BACKTRACE"), reason_to_stop)? {
+            End::Exited(status) => (status.success(), false, output()?),
+            End::Stopped(why) => (false, true, format!("{why}\n{}", output()?)),
+        };
     Ok(Ended { has_passed, said, was_stopped, hanging })
 }
 

@@ -1,5 +1,6 @@
-//! Runs the tests of the owner's crate with Cargo, for `mdbook test` and for `cargo book test`.
+//! Runs the tests of the owner's crate, for `mdbook test` and for `cargo book test`.
 
+mod plain;
 mod uncompiled;
 
 use std::{fs, process};
@@ -26,13 +27,18 @@ pub fn key(passes: &Passes) -> Key {
 }
 
 /// Runs all tests of the crate, including those of its examples and its documentation, unless they have passed before.
-/// `features` is a further option for Cargo.
-pub fn test(project: &Project, passes: &Passes, features: Option<&str>) -> Result<Outcome> {
+/// `crates` are the compiler's arguments that name the crates, and `features` is a further option for Cargo.
+pub fn test(
+    project: &Project,
+    crates: &[String],
+    passes: &Passes,
+    features: Option<&str>,
+) -> Result<Outcome> {
     let key = key(passes);
     if let Some(remembered) = key.remembered() {
         return Ok(Outcome { remembered, ..Outcome::default() });
     }
-    let outcome = test_afresh(project, features)?;
+    let outcome = test_afresh(project, crates, features)?;
     // An ignored test is named in every run, which a remembered pass could not do.
     if outcome.problems.is_empty() && outcome.skipped.is_empty() {
         passes.note([(key, outcome.passed)]);
@@ -40,18 +46,22 @@ pub fn test(project: &Project, passes: &Passes, features: Option<&str>) -> Resul
     Ok(outcome)
 }
 
-fn test_afresh(project: &Project, features: Option<&str>) -> Result<Outcome> {
+fn test_afresh(project: &Project, crates: &[String], features: Option<&str>) -> Result<Outcome> {
     for (name, _) in examples::all(project) {
         examples::check_unique(project, &name).map_err(Error::msg)?;
     }
     let folder = project.target().join("own-crate").join(process::id().to_string());
     fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     let mut outcome = Outcome::default();
-    for targets in TARGETS {
+    let with_cargo = |targets| {
         let mut cargo = project.cargo("test");
-        cargo.args(["-p", owner::CRATE, "--no-fail-fast", "--color=never"]).args(targets);
-        cargo.args(features);
-        let Ended { has_passed, said, .. } = tests_in_time(&mut cargo, &folder)?;
+        cargo.args(["-p", owner::CRATE, "--no-fail-fast", "--color=never"]);
+        cargo.args(targets).args(features);
+        cargo
+    };
+    let commands = plain::commands(project, crates, &folder)?;
+    for mut command in commands.unwrap_or_else(|| TARGETS.map(with_cargo).into()) {
+        let Ended { has_passed, said, .. } = tests_in_time(&mut command, &folder)?;
         count(&said, &mut outcome);
         if !has_passed {
             let what = format!("`cargo test` fails:\n    {}", complaints(&said).join("\n    "));
@@ -96,6 +106,37 @@ mod tests {
     use notes::fixture::Fixture;
 
     #[test]
+    fn a_plain_library_is_tested_without_compiling_its_dev_dependencies() {
+        let manifest = "[package]\nname = 'my_code'\nedition = '2021'\n[dev-dependencies]\nslow.path = '../slow'";
+        let library = "//! ```\n//! assert!(my_code::A);\n//! ```\npub const A: bool = true;\n#[test] fn it() { assert!(A) }";
+        let fixture = Fixture::new(&[
+            ("code/Cargo.toml", "[workspace]\nmembers = ['my_code']\nresolver = '3'"),
+            ("code/my_code/Cargo.toml", manifest),
+            ("code/my_code/src/lib.rs", ""),
+            ("code/slow/Cargo.toml", "[package]\nname = 'slow'\nedition = '2021'"),
+            ("code/slow/src/lib.rs", "compile_error!(\"it is compiled\");"),
+        ]);
+        let project = fixture.project();
+        let tested = |code: &str| {
+            fs::write(project.root().join(owner::FOLDER).join("src/lib.rs"), code).unwrap();
+            let artifacts = crate::externs::compile(project, &["-p", owner::CRATE]).unwrap();
+            let crates = crate::externs::Externs::default().with(owner::CRATE, &artifacts).unwrap();
+            test_afresh(project, &crates.arguments(), None).unwrap()
+        };
+        let Outcome { passed, problems, .. } = tested(library);
+        assert_eq!((passed, problems), (2, Vec::new()));
+        for (right, wrong, message) in [
+            ("(A)", "(!A)", "lib.rs:5"),
+            ("(my_code::A)", "(false)", "lib.rs - (line 1)"),
+            ("#[test]", "#[cfg(tests)] #[test]", "never run"),
+            ("(A)", "(slow::A)", "it is compiled"),
+        ] {
+            let said = &tested(&library.replace(right, wrong)).problems[0].what;
+            assert!(said.contains(message), "{said}");
+        }
+    }
+
+    #[test]
     fn a_false_test_fails_with_its_place_wherever_cargo_finds_it() {
         let files = [
             ("code/Cargo.toml", "[workspace]\nmembers = ['my_code']\nresolver = '3'"),
@@ -110,22 +151,22 @@ mod tests {
         ];
         let fixture = Fixture::new(&files);
         let project = fixture.project();
-        let Outcome { passed, problems, skipped, .. } = test_afresh(project, None).unwrap();
+        let Outcome { passed, problems, skipped, .. } = test_afresh(project, &[], None).unwrap();
         assert_eq!((passed, problems, skipped.len()), (4, Vec::new(), 1));
         for ((file, text), wrong) in files[2..].iter().zip(["false", "missing", "false", "false"]) {
             fs::write(project.root().join(file), text.replace("true", wrong)).unwrap();
-            let said = test_afresh(project, None).unwrap().problems[0].what.replace('\\', "/");
+            let said = test_afresh(project, &[], None).unwrap().problems[0].what.replace('\\', "/");
             assert!(said.contains(&file["code/".len()..]), "{said}");
             fs::write(project.root().join(file), text).unwrap();
         }
         for code in ["fn f() { #[test] fn it() {} }", "#[cfg(tests)] mod tests {}"] {
             fs::write(project.code().join("my_code/tests/b.rs"), code).unwrap();
             assert!(
-                test_afresh(project, None).unwrap().problems[0].what.contains("never run"),
+                test_afresh(project, &[], None).unwrap().problems[0].what.contains("never run"),
                 "{code}"
             );
         }
         fs::write(project.code().join("examples/c.rs"), "").unwrap();
-        assert!(test_afresh(project, None).unwrap_err().to_string().contains("rename"));
+        assert!(test_afresh(project, &[], None).unwrap_err().to_string().contains("rename"));
     }
 }

@@ -1,23 +1,23 @@
 //! Remembers which tests have passed, for `mdbook test` and for `cargo book test`.
 //!
-//! A pass is a file in the build folder. Its name is a hash of the test's own code and of its surroundings, so after any
-//! change the test has another name, and runs again. A failure leaves no file.
+//! A pass is a result in a [`Store`]. Its name is a hash of the test's own code and of its surroundings, so after any
+//! change the test has another name, and runs again. A failure is never stored.
 
 mod surroundings;
 #[cfg(test)]
 mod tests;
 
-use std::cmp::Reverse;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::{env, fs, io};
 
 use anyhow::{Context as _, Result};
+use cache::{Store, hash, hash_of_file};
 use front::course::is_of_the_course;
 use front::owner;
 use front::project::Project;
 
 pub(crate) use surroundings::MODULE_PATH;
-use surroundings::{Change, Surroundings, hash, hash_of_file, is_course_code, reaches_outside};
+use surroundings::{Change, Surroundings, is_course_code, reaches_outside};
 
 /// The environment variable that makes every test run again.
 pub const FRESH: &str = "DISTSYS_FRESH";
@@ -41,7 +41,8 @@ pub struct Test<'a> {
 /// The identity of a test with all its inputs. The default is that of a test which is never remembered.
 #[derive(Clone, Debug, Default)]
 pub struct Key {
-    file: Option<PathBuf>,
+    /// The store of its pass, and its name there.
+    entry: Option<(Store, String)>,
     /// Whether the test may depend on the owner's files.
     is_owner_s: bool,
 }
@@ -49,7 +50,8 @@ pub struct Key {
 impl Key {
     /// Returns the number of tests that have passed under this key, if a pass is remembered.
     pub fn remembered(&self) -> Option<usize> {
-        fs::read_to_string(self.file.as_ref()?).ok()?.parse().ok()
+        let (store, name) = self.entry.as_ref()?;
+        store.load(name, name)
     }
 }
 
@@ -121,7 +123,7 @@ impl Passes {
     pub fn note(&self, passes: impl IntoIterator<Item = (Key, usize)>) {
         let Some((project, surroundings)) = &self.0 else { return };
         let mut passes: Vec<_> = passes.into_iter().collect();
-        passes.retain(|(key, _)| key.file.is_some());
+        passes.retain(|(key, _)| key.entry.is_some());
         if passes.is_empty() {
             return;
         }
@@ -133,27 +135,15 @@ impl Passes {
             Change::Course => return,
         }
         for (key, count) in passes {
-            let Some(file) = key.file else { continue };
-            // A test whose pass cannot be stored runs again.
-            let _ = fs::create_dir_all(file.with_file_name(""))
-                .and_then(|()| fs::write(file, count.to_string()));
+            let Some((store, name)) = key.entry else { continue };
+            store.save(&name, &name, &count);
         }
-        forget_old_versions(project);
+        Store::keep_newest(&project.target().join(FOLDER), VERSIONS);
     }
 
     fn named(&self, name: &str) -> Key {
         let Some((project, surroundings)) = &self.0 else { return Key::default() };
-        let file = project.target().join(FOLDER).join(&surroundings.course).join(name);
-        Key { file: Some(file), is_owner_s: false }
-    }
-}
-
-fn forget_old_versions(project: &Project) {
-    let versions = fs::read_dir(project.target().join(FOLDER)).into_iter().flatten().flatten();
-    let mut versions: Vec<_> = versions.collect();
-    versions.sort_by_cached_key(|it| Reverse(it.metadata().and_then(|it| it.modified()).ok()));
-    for version in versions.iter().skip(VERSIONS) {
-        // A leftover folder does no harm.
-        let _ = fs::remove_dir_all(version.path());
+        let store = Store(project.target().join(FOLDER).join(&surroundings.course));
+        Key { entry: Some((store, name.to_owned())), is_owner_s: false }
     }
 }

@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
-use notes::hash::sha256;
 use serde_json::{Value, json};
+use stamp::sha256;
 use tokens::without_comments;
 
 /// The file of the recordings, from the root of the notebook.

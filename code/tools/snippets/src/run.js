@@ -173,7 +173,7 @@
     }
 
     /**
-     * Compiles and runs a program, and says how it ended. src/edit/playground.js calls this, too.
+     * Compiles and runs a program, and says how it ended. code/web/edit/playground.js calls this, too.
      * @param {{ code: string, tests: boolean, edition: string }} program
      * @param {string | null} words the classes that describe its part of the crate; `null` to send it as it is
      * @param {AbortSignal} [signal]

@@ -12,8 +12,8 @@ use front::course::is_of_the_course;
 use front::owner;
 use front::project::Project;
 use notes::document::{Document, Edits, Fence};
-use notes::hash::sha256;
 use serde_json::{Value, json};
+use stamp::sha256;
 
 use crate::bundle::tokens::tokens_of_piece;
 use crate::bundle::{Bundle, Library, Sources};
@@ -77,6 +77,8 @@ pub struct Button {
     /// The hash and the output of its recording.
     pub recorded: Option<(String, String)>,
 }
+
+cache::kept!(Button { words, bundle, recorded });
 
 /// What a published page has for a snippet.
 pub(crate) struct Sent {

@@ -88,7 +88,7 @@ pub fn common_files(code: &Path) -> Result<Vec<(String, String)>> {
     let mut files = vec![
         (".gitignore".to_owned(), "/grade/\n/.venv/\n__pycache__/\n".to_owned()),
         ("distsys/LICENSE-MIT".to_owned(), read(code, "../LICENSE-MIT")?),
-        ("distsys/NOTICES.txt".to_owned(), read(code, "../src/lab/NOTICES.txt")?),
+        ("distsys/NOTICES.txt".to_owned(), read(code, "web/lab/NOTICES.txt")?),
     ];
     for entry in fs::read_dir(code.join("python/distsys")).context("code/python/distsys")? {
         let path = format!("distsys/{}", entry?.file_name().display());

@@ -3,14 +3,10 @@
 use super::{Mutant, Topic};
 
 /// The topics.
-pub(super) const COMMITS: Topic =
-    Topic { name: "commit-harmless", mutants: TWO_PHASE };
-pub(super) const STORES: Topic =
-    Topic { name: "stores-harmless", mutants: ANTI_ENTROPY };
-pub(super) const SHARED_DATA: Topic =
-    Topic { name: "shared-data-harmless", mutants: MAPS };
-pub(super) const BROADCASTS: Topic =
-    Topic { name: "broadcasts-harmless", mutants: ORDERS };
+pub(super) const COMMITS: Topic = Topic { name: "commit-harmless", mutants: TWO_PHASE };
+pub(super) const STORES: Topic = Topic { name: "stores-harmless", mutants: ANTI_ENTROPY };
+pub(super) const SHARED_DATA: Topic = Topic { name: "shared-data-harmless", mutants: MAPS };
+pub(super) const BROADCASTS: Topic = Topic { name: "broadcasts-harmless", mutants: ORDERS };
 
 const TWO_PHASE: &[Mutant] = mutants! {
     in "commit/two_phase.rs" of "two-phase-commit" {

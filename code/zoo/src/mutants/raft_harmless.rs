@@ -5,8 +5,7 @@ use super::{Mutant, Topic};
 /// The topic. Its mutants break nothing.
 pub(super) const TOPIC: Topic = Topic { name: "raft-harmless", mutants: MUTANTS };
 /// Those of Raft beyond the course.
-pub(super) const BEYOND: Topic =
-    Topic { name: "raft-beyond-harmless", mutants: READS };
+pub(super) const BEYOND: Topic = Topic { name: "raft-beyond-harmless", mutants: READS };
 
 const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/election.rs" of "raft" {

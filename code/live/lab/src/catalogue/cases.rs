@@ -107,7 +107,7 @@ fn calendar_label(text: &str) -> String {
     shared_label(&parts.collect::<Vec<_>>().join("\""))
 }
 
-/// Returns the title or time for a value such as `a1`, like `worded` in `/src/lab/topics/map-crdt.js`.
+/// Returns the title or time for a value such as `a1`, like `worded` in `/code/web/lab/topics/map-crdt.js`.
 fn worded(key: &str, value: &str) -> Option<String> {
     const TITLES: [&[&str]; 4] = [
         &["Gym", "Lunch", "Exam", "Swim"],

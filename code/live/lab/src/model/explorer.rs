@@ -1,6 +1,6 @@
 //! Explorers: pictures that follow a few sliders, for topics without a run of nodes.
 //!
-//! An explorer runs the course's algorithm and returns `Facts`, which its script in `src/lab/explorers` animates. The
+//! An explorer runs the course's algorithm and returns `Facts`, which its script in `code/web/lab/explorers` animates. The
 //! still picture is for print, and for pages without scripts.
 
 use serde::{Deserialize, Serialize};

@@ -10,7 +10,7 @@ use pages::index::public::{Names, Publication};
 use snippets::{snippets_of, uncompilable};
 
 use super::{Import, listed_in};
-use crate::book_toml;
+use site::book_toml;
 
 /// Gives the pages of each book its edition.
 pub(super) fn keep_editions(import: &Import<'_>) -> Result<()> {

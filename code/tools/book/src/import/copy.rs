@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use front::files::{is_unfinished, update};
 use pages::index::public::held_back::make_private_folder;
 use pages::index::public::{says_it_is_private, text_in};
 use pages::paths::PRIVATE_ATTACHMENTS;
+use shell::{is_unfinished, update};
 
 use super::record::{self, Hashes, hash};
 use super::selection::Selection;

@@ -19,7 +19,7 @@ use pages::steps::runs;
 use pages::steps::runs::interpreter::{Origin, Python};
 use snippets::{Snippet, snippets_of};
 
-use crate::{book_toml, links};
+use site::{book_toml, links};
 
 pub(super) const WILL_RUN: &str = "The next build or test runs these programs with your rights, so read them first if they are not yours:";
 pub(super) const WILL_FAIL: &str =

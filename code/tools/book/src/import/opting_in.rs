@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, Result};
-use front::files::update;
 use front::project::Project;
 use notes::dialects::FrontMatter;
 use pages::index::public::{Names, reason_for_page, text_in};
+use shell::update;
 
 use super::record::{self, Hashes};
 use super::settings::Settings;

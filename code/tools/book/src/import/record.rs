@@ -5,12 +5,11 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
-use front::files::update as update_file;
 use front::project::Project;
 use pages::index::public::Names;
 use pages::index::public::held_back::{HeldBack, write_private};
 use pages::paths::IMPORTS as FILE;
-use sha2::{Digest as _, Sha256};
+use shell::update as update_file;
 
 /// The part of the record that is not committed: that of private files, and of those that are yet to be judged.
 const PRIVATE: &str = "own/private/imports.json";
@@ -24,7 +23,7 @@ type Record = BTreeMap<String, Hashes>;
 pub(super) type Hashes = BTreeMap<String, String>;
 
 pub(super) fn hash(content: &[u8]) -> String {
-    Sha256::digest(content).iter().take(16).map(|byte| format!("{byte:02x}")).collect()
+    stamp::sha256(content, 32)
 }
 
 /// Lets `work` change the hashes of a folder, and stores them even if it fails half-way.

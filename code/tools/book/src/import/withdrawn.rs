@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Error, Result};
 use front::course::{is_of_the_course, listed_pages};
-use front::files::replace;
 use notes::conventions::is_other_version;
 use notes::dialects::{Comments, FrontMatter, visible, without_html_comments};
 use notes::document::Document;
 use pages::index::public::held_back::make_private_folder;
 use pages::index::public::{Publication, attachments, text_in};
+use shell::replace;
 
 use super::opting_in::Signs;
 use super::record::{Hashes, hash};

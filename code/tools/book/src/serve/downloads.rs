@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use crate::offers::DECK;
+use site::offers::DECK;
 
 /// A function that adds the downloads to the built pages in a folder.
 pub type MakeDownloads = dyn Fn(&Path) -> Result<()> + Send + Sync;

@@ -29,7 +29,7 @@ const MEMORY_OF_JUDGE: u64 = 4 * 1024 * 1024 * 1024;
 pub struct Limits {
     /// The total wall time for queueing, compiling and running.
     pub answer: Duration,
-    /// The time for running alone, as a [`shell::Stopwatch`] measures it.
+    /// The time for running alone, as [`process::Usage::spent`] counts it.
     pub run: Duration,
     /// Bytes of output.
     pub output: usize,

@@ -13,7 +13,6 @@ mod library;
 mod page;
 
 mod pages;
-mod processes;
 mod python;
 mod remote;
 mod runs;
@@ -35,7 +34,7 @@ pub use evaluate::Limits;
 pub use judge::Judge;
 pub use labs::CompileRun;
 pub use library::CompileCrates;
-pub use pages::{Build, BuildPages};
+pub use pages::BuildPages;
 pub use sandbox::evaluate_in_this_process;
 pub use server::{Notebook, Setup, start};
 

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use sha2::{Digest, Sha256};
 
 /// The script that carries the token and reloads the page after a rebuild.
 const SCRIPT: &str = include_str!("page.js");
@@ -73,7 +72,7 @@ fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
 
 /// Returns a script's SHA-256 in the form of a content policy.
 fn hash(script: &str) -> String {
-    BASE64_STANDARD.encode(Sha256::digest(script))
+    BASE64_STANDARD.encode(hmac_sha256::Hash::hash(script.as_bytes()))
 }
 
 #[cfg(test)]

@@ -4,16 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
-
-/// One build of the pages.
-pub struct Build<'a> {
-    /// Folder of the pages. Its former contents are deleted.
-    pub folder: &'a Path,
-    /// The pages to build, as in `ch01/page.md`, if not all. The others may be left empty.
-    pub only: Option<&'a [String]>,
-    /// Whether files have changed since the build began, so that it may end without a result.
-    pub is_outdated: &'a dyn Fn() -> bool,
-}
+use site::mdbook::Build;
 
 /// A function that builds pages. It returns false if it stopped early because they were out of date.
 pub type BuildPages = dyn Fn(&Build<'_>) -> Result<bool> + Send + Sync;

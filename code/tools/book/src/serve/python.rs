@@ -5,8 +5,8 @@ use std::fs;
 use loopback::{Answer, answer, set, text};
 use pages::output::pyodide::{PYODIDE_FILES, pyodide_path};
 
-use crate::command::project;
-use crate::pyodide;
+use site::command::project;
+use site::pyodide;
 
 /// The frame in which a reader's Python runs.
 pub(super) const FRAME: &str = "python/frame.html";

@@ -57,7 +57,7 @@ impl Runs {
         Runs { evaluator, judge, started: Mutex::default() }
     }
 
-    /// Answers with the `id` and the `progress` of a run that goes on, or else with its `end` (`src/edit/local.js`).
+    /// Answers with the `id` and the `progress` of a run that goes on, or else with its `end` (`code/web/edit/local.js`).
     pub(super) fn answer(&self, order: Order) -> Value {
         match order {
             Order::Library {} => {

@@ -6,14 +6,13 @@
 //! leaves nothing running.
 //!
 //! This is no protection from a malicious program. The program runs with the reader's rights, may read files and use
-//! the network, so only the notebook's own pages may start one. Outside Linux the limits are weaker: macOS limits no
-//! memory and does not find a process that leaves its group; Windows does not limit memory either, and does not find a
-//! process whose parent has ended.
+//! the network, so only the notebook's own pages may start one. Outside Linux, a process is not found if its parent ends
+//! before the next measurement and, on macOS, it has left its group.
 
 use std::fs;
 use std::io::{self, BufRead, PipeReader, Read, Write as _};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -21,17 +20,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
-use shell::Stopwatch;
+use process::{End, Running, Usage};
 use tempfile::TempDir;
 
 use super::evaluate::{Ending, Job, Limits, Reply};
-use super::processes;
 use super::remote::PROGRESS;
 
-/// The interval between checks of whether a program has ended.
-const LOOK: Duration = Duration::from_millis(10);
-/// The number of these checks per scan of all the program's processes, which takes longer.
-const LOOKS_PER_COUNT: usize = 5;
 /// Memory that the compiler may use in any case: the reader has no influence on its needs.
 const COMPILER_MEMORY: u64 = 2 * 1024 * 1024 * 1024;
 const COMPILER_TIME: Duration = Duration::from_secs(300);
@@ -65,7 +59,7 @@ fn cancel_at_end_of_input(cancelled: Arc<AtomicBool>) {
 /// Compiles the program and, if it compiles, runs it.
 fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
     let deadline = Instant::now() + job.limits.answer;
-    processes::adopt_orphans();
+    limits::adopt_orphans();
     let folder = private_folder(&job.scratch)?;
     fs::write(folder.path().join("snippet.rs"), &job.code).context("cannot write the program")?;
 
@@ -77,7 +71,8 @@ fn evaluate(job: &Job, cancelled: &AtomicBool) -> Result<Reply> {
         return Ok(compiled.into_reply(Ending::Invalid));
     }
     report(r#"{"says":"Running …"}"#);
-    processes::limit_this_process(&job.limits);
+    limits::limit_memory(job.limits.memory);
+    limits::limit_children(job.limits.memory);
     let program = Watch { who: "the program", limits: &job.limits, deadline, cancelled };
     Ok(program.run(&mut run(folder.path()))?.into_reply(Ending::Failed))
 }
@@ -113,17 +108,11 @@ fn run(folder: &Path) -> Command {
     command
 }
 
-/// The way in which a process ended.
-enum End {
-    Exited(ExitStatus),
-    Stopped(String),
-}
-
 /// Output and exit status of a process.
 struct Outcome {
     who: &'static str,
     output: String,
-    end: End,
+    end: End<String>,
 }
 
 impl Outcome {
@@ -160,59 +149,35 @@ impl Watch<'_> {
         command.stdin(Stdio::null()).stdout(writer).stderr(errors);
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
-        let mut child = command.spawn().with_context(failed)?;
+        let mut running = Running::start(command).with_context(failed)?.with_orphans();
         // The pipe ends when all its writing ends are closed, and the command holds two.
         command.stdout(Stdio::null()).stderr(Stdio::null());
         let output = Output::collect(reader, self.limits.output);
-        let end = self.wait(&mut child, &output);
-        processes::kill_all(&mut child);
+        let start = Instant::now();
+        let end = running.wait(|usage| Ok(self.reason_to_stop(start, usage, &output)));
+        limits::kill_group(running.id());
+        running.stop();
         let output = output.finish();
-        Ok(Outcome { who: self.who, output, end: end? })
+        Ok(Outcome { who: self.who, output, end: end.context("lost a process")? })
     }
 
-    /// Waits for the process's end, or for a reason to end it.
-    fn wait(&self, child: &mut Child, output: &Output) -> Result<End> {
-        let (start, mut stopwatch) = (Instant::now(), Stopwatch::start(child.id()));
-        for look in 1.. {
-            let status = child.try_wait().context("lost a process")?;
-            let is_time_to_count = look % LOOKS_PER_COUNT == 0;
-            let stop = self.reason_to_stop(start, stopwatch.spent(), output);
-            let stop = stop.or_else(|| is_time_to_count.then(|| self.takes_too_much())?);
-            match (stop, status) {
-                (Some(why), _) => return Ok(End::Stopped(why)),
-                (None, Some(status)) => return Ok(End::Exited(status)),
-                (None, None) => thread::sleep(LOOK),
-            }
-        }
-        unreachable!("the looks are without end")
-    }
-
-    fn reason_to_stop(&self, start: Instant, spent: Duration, output: &Output) -> Option<String> {
-        if output.is_full.load(Ordering::SeqCst) {
-            return Some(format!("wrote more than {} bytes", self.limits.output));
-        }
-        if self.cancelled.load(Ordering::SeqCst) {
-            return Some("was left alone by the notebook's server".to_owned());
-        }
-        if spent > self.limits.run {
-            return Some(format!(
-                "was not done after {} s of processor time or sleep",
-                self.limits.run.as_secs_f32()
-            ));
-        }
-        let is_late = Instant::now() >= self.deadline;
-        is_late.then(|| format!("was not done after {:.1} s", start.elapsed().as_secs_f32()))
-    }
-
-    /// Returns a reason to stop if the process and its descendants are too many or use too much memory.
-    fn takes_too_much(&self) -> Option<String> {
-        let Limits { memory, processes, .. } = *self.limits;
-        let family = processes::descendants();
-        if family.len() > processes {
-            return Some(format!("had more than {processes} processes"));
-        }
-        let used: u64 = family.iter().map(|process| process.memory).sum();
-        (used > memory).then(|| format!("used more than {} MiB of memory", memory / (1024 * 1024)))
+    fn reason_to_stop(&self, start: Instant, usage: &Usage, output: &Output) -> Option<String> {
+        let Limits { run, memory, processes, .. } = *self.limits;
+        Some(if output.is_full.load(Ordering::SeqCst) {
+            format!("wrote more than {} bytes", self.limits.output)
+        } else if self.cancelled.load(Ordering::SeqCst) {
+            "was left alone by the notebook's server".to_owned()
+        } else if usage.spent() > run {
+            format!("was not done after {} s of processor time or sleep", run.as_secs_f32())
+        } else if Instant::now() >= self.deadline {
+            format!("was not done after {:.1} s", start.elapsed().as_secs_f32())
+        } else if usage.processes > processes {
+            format!("had more than {processes} processes")
+        } else if usage.memory > memory {
+            format!("used more than {} MiB of memory", memory / (1024 * 1024))
+        } else {
+            return None;
+        })
     }
 }
 

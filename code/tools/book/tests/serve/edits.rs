@@ -111,7 +111,7 @@ fn list(value: &Value) -> &[Value] {
 
 /// Opens the lab of a verdict's run, and returns its view.
 fn taken_over(Edit { main, code }: &Edit, verdict: &Value) -> Value {
-    let lab = format!("edit-{}", notes::hash::sha256(code, 8));
+    let lab = format!("edit-{}", stamp::sha256(code, 8));
     let run = json!({ "main": main, "code": code, "replay": verdict["replay"] }).to_string();
     let body =
         json!({ "run": run, "question": { "Open": { "lab": lab, "address": "", "prefix": "p" } } });

@@ -1,19 +1,23 @@
 //! Grades a copy of one submission with the teacher's grader.
 
+use super::marks;
 use super::rust::Build;
 use super::settings::Settings;
 use super::source::{Language, Source};
-use super::{limits, marks};
 use crate::python::Python;
 use anyhow::{Context, Result};
 use front::project::Project;
+use process::End;
 use std::fs::{self, File};
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 /// The least time in which a Python file must reach `grade`. It includes the start of the grader.
 const TIME_TO_START: Duration = Duration::from_secs(10);
+
+/// A program may always sleep this long, for instance while it waits for a slow disk.
+const PATIENCE: Duration = Duration::from_secs(30);
 
 /// The reason why a grading has ended early.
 type Stop = &'static str;
@@ -75,7 +79,7 @@ impl<'a> Graders<'a> {
         // The grader creates the marks when the file calls `grade`. Until then, no watchdog looks for endless loops.
         let (marks, timeout) = (folder.join(marks::FILE), self.settings.timeout);
         let limit = || if marks.exists() { timeout } else { TIME_TO_START.max(timeout / 20) };
-        Ok(match limits::run(&mut grader, report, limit)? {
+        Ok(match run_within(&mut grader, report, limit)? {
             Some(_) => None,
             None if marks.exists() => Some(TIMEOUT),
             None => Some("stopped at the time limit, before the file reached `grade`"),
@@ -85,18 +89,35 @@ impl<'a> Graders<'a> {
     fn in_rust(&self, source: &Source, folder: &Path, report: &File) -> Result<Option<Stop>> {
         let build = self.rust.as_ref().context("no grader for Rust")?;
         let limit = || self.settings.timeout;
-        match limits::run(&mut build.compiler(self.settings.template, source)?, report, limit)? {
+        match run_within(&mut build.compiler(self.settings.template, source)?, report, limit)? {
             Some(status) if status.success() => {}
             Some(_) => return Ok(Some("the code does not compile")),
             None => return Ok(Some(TIMEOUT)),
         }
         let mut grader = build.grader(folder);
         self.configure(&mut grader, folder);
-        Ok(limits::run(&mut grader, report, limit)?.is_none().then_some(TIMEOUT))
+        Ok(run_within(&mut grader, report, limit)?.is_none().then_some(TIMEOUT))
     }
 
     fn configure(&self, grader: &mut Command, folder: &Path) {
         grader.args(self.settings.thorough.then_some("--thorough"));
         grader.env("NOTEBOOK_MARKS", folder.join(marks::FILE));
     }
+}
+
+/// Runs a program with its output in the report, and a limit on its processor time. Returns `None` if it had to be stopped.
+fn run_within(
+    command: &mut Command,
+    report: &File,
+    limit: impl Fn() -> Duration,
+) -> Result<Option<ExitStatus>> {
+    command.stdin(Stdio::null()).stdout(report.try_clone()?).stderr(report.try_clone()?);
+    let end = process::run(command, |usage| {
+        let limit = limit();
+        Ok((usage.computed > limit || usage.asleep > limit.max(PATIENCE)).then_some(()))
+    })?;
+    Ok(match end {
+        End::Exited(status) => Some(status),
+        End::Stopped(()) => None,
+    })
 }

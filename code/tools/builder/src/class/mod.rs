@@ -18,7 +18,6 @@ mod fingerprint;
 mod graders;
 mod grading;
 mod handouts;
-mod limits;
 mod marks;
 mod outcome;
 mod output;

@@ -26,7 +26,7 @@ fn add_setting(file: &Path) -> Result<()> {
     let net = net.as_table_like_mut().context("`net` is not a table")?;
     net.entry("git-fetch-with-cli").or_insert(value(true));
     fs::create_dir_all(file.with_file_name(""))?;
-    Ok(front::files::replace(file, saved_like(&original, &config))?)
+    Ok(shell::replace(file, saved_like(&original, &config))?)
 }
 
 #[cfg(test)]

@@ -41,8 +41,7 @@ impl Manifest {
 
     fn write(&self, text: &str) -> Result<()> {
         let file = self.folder.join("Cargo.toml");
-        front::files::replace(&file, text)
-            .with_context(|| format!("cannot write {}", file.display()))
+        shell::replace(&file, text).with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// Returns the repository and the revision that the project names already.

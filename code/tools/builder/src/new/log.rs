@@ -34,7 +34,7 @@ pub(crate) fn add(project: &Project, folder: &Path, title: &str) -> Result<()> {
 
 fn rewrite(file: &Path, change: impl Fn(&str) -> String) -> Result<()> {
     shell::read_text(file)
-        .and_then(|text| front::files::replace(file, change(&text)))
+        .and_then(|text| shell::replace(file, change(&text)))
         .with_context(|| file.display().to_string())
 }
 

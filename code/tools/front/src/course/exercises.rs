@@ -24,6 +24,8 @@ pub struct Exercise {
     pub line: usize,
 }
 
+cache::kept!(Exercise { number, title, kind, page, line });
+
 impl Exercise {
     /// Returns the exercise that a heading of this page begins, if it begins one.
     pub fn under(heading: &Heading, page: &str) -> Option<Self> {

@@ -18,6 +18,8 @@ pub struct Stated {
     pub exercises: Vec<Exercise>,
 }
 
+cache::kept!(Stated { number, video, topics, exercises });
+
 impl Stated {
     /// Reads the `text` of the page with this path below `src/`.
     pub fn on(page: &str, text: &str) -> Self {

@@ -1,7 +1,7 @@
 //! Runs one command as a reader's terminal would, and judges what it prints.
 
 use std::fs;
-use std::io::{self, BufRead as _, BufReader};
+use std::io::{self, BufRead as _};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Instant;
@@ -43,23 +43,20 @@ impl Terminal {
 
     /// Returns the exit status and all output. A command is stopped, without a status, when it has printed `until`.
     fn run(&self, line: &str, until: Option<&str>) -> io::Result<(Option<i32>, String)> {
-        let (reader, writer) = io::pipe()?;
-        let mut child = self
-            .command(line)?
-            .stdin(Stdio::null())
-            .stdout(writer.try_clone()?)
-            .stderr(writer)
-            .spawn()?;
-        let mut said = String::new();
-        for line in BufReader::new(reader).split(b'\n') {
-            let line = String::from_utf8_lossy(&line?).into_owned();
-            said.extend([&line, "\n"]);
-            if until.is_some_and(|until| line.contains(until)) {
-                child.kill().and_then(|()| child.wait())?;
-                return Ok((None, said));
-            }
-        }
-        Ok((Some(child.wait()?.code().unwrap_or(-1)), said))
+        let output = tempfile::NamedTempFile::new()?;
+        let said =
+            || std::fs::read(&output).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+        let (mut command, file) = (self.command(line)?, output.reopen()?);
+        command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
+        let end = process::run(&mut command, |_| match until {
+            Some(until) => Ok(said()?.contains(until).then_some(())),
+            None => Ok(None),
+        })?;
+        let status = match end {
+            process::End::Exited(status) => Some(status.code().unwrap_or(-1)),
+            process::End::Stopped(()) => None,
+        };
+        Ok((status, said()?))
     }
 
     /// Reads a line, which may begin with `cd FOLDER &&`.

@@ -3,8 +3,8 @@
 use std::fs;
 use std::io::Write as _;
 
+use crate::stamps::{JUDGE, Module, PYTHON};
 use anyhow::{Context as _, Result};
-use checks::stamps::{JUDGE, Module, PYTHON};
 use flate2::{Compression, write::GzEncoder};
 use front::project::Project;
 
@@ -18,12 +18,12 @@ const USED_IN_PART: [&str; 7] =
     ["algorithms", "grader", "histories", "lab", "lectures", "properties", "scenarios"];
 
 /// Compiles, writes and stamps the grader for Python.
-pub(crate) fn write_for_python(project: &Project) -> Result<()> {
+pub fn write_for_python(project: &Project) -> Result<()> {
     write(project, &PYTHON, "bridge")
 }
 
 /// Does the same for the judge of a published page.
-pub(crate) fn write_for_rust(project: &Project) -> Result<()> {
+pub fn write_for_rust(project: &Project) -> Result<()> {
     write(project, &JUDGE, "page_judge")
 }
 

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use crate::stamps::PACKAGE;
 use anyhow::{Context as _, Result, ensure};
-use checks::stamps::PACKAGE;
 use front::project::{Project, clean};
 use serde_json::Value;
 use snippets::externs::package_of;

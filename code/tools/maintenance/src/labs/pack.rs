@@ -1,4 +1,4 @@
-//! The format of a packed module. `src/lab/unpack.js` reads it.
+//! The format of a packed module. `code/web/lab/unpack.js` reads it.
 //!
 //! The same function has different bytes in two modules, because the linker fills in the numbers of the functions that
 //! it calls and the addresses of its data. So these *relocations* are first moved out of the code, into lists. The

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use sha2::{Digest, Sha256};
 
 use super::build::FAST;
 use super::pack;
@@ -38,12 +37,10 @@ impl Piece {
 
     /// Returns a hash of the piece, by which a page recognises a part from another build in the browser's cache.
     fn id(&self) -> String {
-        let hash =
-            Sha256::new().chain_update(&self.dictionary).chain_update(&self.bytes).finalize();
-        hash.iter().take(4).map(|byte| format!("{byte:02x}")).collect()
+        stamp::sha256([&self.dictionary[..], &self.bytes].concat(), 8)
     }
 
-    /// Returns the statement with which a script hands this piece to `src/lab/engine.js`.
+    /// Returns the statement with which a script hands this piece to `code/web/lab/engine.js`.
     pub(super) fn statement(&self) -> Result<String> {
         let Piece { name, needs, dictionary, bytes } = self;
         let packed = BASE64_STANDARD.encode(pack::compressed(bytes, dictionary.clone())?);

@@ -19,7 +19,7 @@ fn noise(seed: u64, length: usize) -> Vec<u8> {
         &[0x80, 0x80, 0x80, 0x88, 0],
     ];
     let piece = |index: usize| {
-        let hash = <sha2::Sha256 as sha2::Digest>::digest(format!("{seed} {index}"));
+        let hash = hmac_sha256::Hash::hash(format!("{seed} {index}").as_bytes());
         PIECES.get(usize::from(hash[0] % 16)).map_or(vec![hash[1]], |piece| piece.to_vec())
     };
     (0..).flat_map(piece).take(length).collect()
@@ -45,7 +45,8 @@ fn stored(folder: &Path, compiler: &str, modules: &Modules) -> Vec<String> {
 
 #[test]
 fn a_rebuild_writes_only_the_scripts_that_change_and_deletes_only_its_own() {
-    let fixture = Fixture::new(&[("src/lab/generated/known.js", "// Made by `cargo book bless`")]);
+    let fixture =
+        Fixture::new(&[("code/web/lab/generated/known.js", "// Made by `cargo book bless`")]);
     let (folder, mut modules) = (folder(fixture.project()), two_chapters());
     let all = ["common", "common-zoo", "common-a", "a", "a-zoo", "b", "b-zoo"];
     assert_eq!(stored(&folder, "rustc 1", &modules), all);

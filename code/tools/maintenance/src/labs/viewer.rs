@@ -4,8 +4,8 @@
 
 use std::fs;
 
+use crate::stamps::VIEWER;
 use anyhow::{Context as _, Result};
-use checks::stamps::VIEWER;
 use front::project::Project;
 
 use super::build::{self, Built};
@@ -19,7 +19,7 @@ const USED_IN_PART: [&str; 7] =
     ["algorithms", "histories", "lab", "lectures", "properties", "scenarios", "search"];
 
 /// Compiles, writes and stamps the module.
-pub(crate) fn write(project: &Project) -> Result<()> {
+pub fn write(project: &Project) -> Result<()> {
     let toolchain = Toolchain::find_or_install()?;
     let arguments = ["rustc", "--package", "viewer", "--crate-type", "cdylib"];
     let cargo = build::command(project, &toolchain, &arguments, "lab", &USED_IN_PART)?;

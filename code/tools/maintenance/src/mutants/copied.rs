@@ -1,9 +1,9 @@
 //! A copy of the notebook that holds all mutants at once, and its tests.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 use std::{fs, io};
 
 use anyhow::{Context, Result, bail};
@@ -17,8 +17,8 @@ use super::{Mutant, NoticedBy, Tests, schemata};
 /// Names of folders that are not copied.
 const LEFT_BEHIND: [&str; 4] = [".git", "target", "node_modules", "artifacts"];
 
-/// The limit on processor time for one test program, in seconds. The tests need a tenth of it.
-const SECONDS: u32 = 300;
+/// The limit on processor time for one test program. The tests need a tenth of it.
+const LIMIT: Duration = Duration::from_secs(300);
 
 /// The copy, compiled.
 pub(super) struct Copied {
@@ -101,26 +101,17 @@ impl Copied {
 
 /// Runs these tests of a program, up to the first that fails.
 fn fails(program: &Path, folder: &Path, tests: &Tests, mutant: usize) -> io::Result<bool> {
-    let limited = format!("ulimit -t {SECONDS}; exec \"$0\" \"$@\"");
-    let mut running = Command::new("sh")
-        .args(["-c", &limited])
-        .arg(program)
-        .arg("--test-threads=1")
-        .args(&tests.names)
-        .current_dir(folder)
-        .env("CARGO_MANIFEST_DIR", folder)
-        .env("MUTANT", mutant.to_string())
-        .envs(tests.variables.iter().copied())
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .spawn()?;
-    let lines = BufReader::new(running.stdout.take().expect("it is piped")).lines();
-    let failed = lines.map_while(Result::ok).any(|line| line.ends_with("... FAILED"));
-    if failed {
-        running.kill()?;
-    }
-    Ok(!running.wait()?.success() || failed)
+    let output = tempfile::NamedTempFile::new()?;
+    let mut command = Command::new(program);
+    command.arg("--test-threads=1").args(&tests.names).current_dir(folder);
+    command.env("CARGO_MANIFEST_DIR", folder).env("MUTANT", mutant.to_string());
+    command.envs(tests.variables.iter().copied());
+    command.stdin(Stdio::null()).stdout(output.reopen()?).stderr(Stdio::null());
+    let end = process::run(&mut command, |usage| {
+        let has_failed = String::from_utf8_lossy(&fs::read(&output)?).contains("... FAILED\n");
+        Ok((has_failed || usage.computed > LIMIT).then_some(()))
+    })?;
+    Ok(!matches!(end, process::End::Exited(status) if status.success()))
 }
 
 /// Returns the manifest of the grader with only these features of `distsys`, and without the broken variants. To compile

@@ -11,13 +11,13 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 use front::names;
 use front::project::Project;
-use pages::index::code_hash;
 use pages::index::sources::Files;
 use serde_json::Value;
+use stamp::Stamp;
 use walkdir::{DirEntry, WalkDir};
 
 use super::writing::Writing;
-use crate::Tests;
+use checks::Tests;
 
 /// The file of the keys, from the root of the notebook.
 pub(super) const FILE: &str = "code/tests/blessed.txt";
@@ -145,25 +145,20 @@ impl<'a> Keys<'a> {
         let stored = self.stored();
         writers
             .iter()
-            .filter(|writer| stored.get(&writer.name()) != Some(&self.of(writer)))
+            .filter(|writer| stored.0.get(&writer.name()) != Some(&self.of(writer)))
             .collect()
     }
 
     /// Stores the keys of the `blessed` writers, and forgets those that are not among `all`.
     pub(super) fn store(&self, blessed: &[&Writer], all: &[Writer]) -> Result<()> {
         let mut keys = self.stored();
-        keys.retain(|name, _| all.iter().any(|writer| writer.name() == *name));
-        keys.extend(blessed.iter().map(|writer| (writer.name(), self.of(writer))));
-        let text: String = keys.iter().flat_map(|(name, key)| [name, " ", key, "\n"]).collect();
-        fs::write(self.project.root().join(FILE), text).context(FILE)
+        keys.0.retain(|name, _| all.iter().any(|writer| writer.name() == *name));
+        keys.0.extend(blessed.iter().map(|writer| (writer.name(), self.of(writer))));
+        fs::write(self.project.root().join(FILE), keys.to_string()).context(FILE)
     }
 
-    fn stored(&self) -> BTreeMap<String, String> {
-        let text = shell::read_text(self.project.root().join(FILE)).unwrap_or_default();
-        text.lines()
-            .filter_map(|line| line.rsplit_once(' '))
-            .map(|(name, key)| (name.into(), key.into()))
-            .collect()
+    fn stored(&self) -> Stamp {
+        Stamp::parse(&shell::read_text(self.project.root().join(FILE)).unwrap_or_default())
     }
 
     fn of(&self, writer: &Writer) -> String {
@@ -172,11 +167,11 @@ impl<'a> Keys<'a> {
         for file in &writer.sources {
             let name = self.project.name_of(file);
             if writer.runs.contains(&name) || !self.topics.contains(&name) {
-                let hash = || code_hash::of_rust(&shell::read_text(file).unwrap_or_default());
+                let hash = || stamp::of_rust(&shell::read_text(file).unwrap_or_default());
                 all += hashes.entry(file.clone()).or_insert_with(hash);
             }
         }
-        code_hash::of_bytes(all)
+        stamp::of_bytes(all)
     }
 }
 

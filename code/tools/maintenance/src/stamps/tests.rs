@@ -19,7 +19,8 @@ impl Built {
             let (_, rest) = lock.rsplit_once(&format!("name = \"{name}\"\nversion = \""))?;
             Some(format!("{PACKAGE}{name}@{}", rest.split_once('"')?.0))
         };
-        let inputs = stamp.lines().skip(1).map(file_in);
+        let stamp = Stamp::parse(stamp.split_once('\n').unwrap().1);
+        let inputs = stamp.0.keys().map(String::as_str);
         let files: BTreeSet<_> =
             inputs.map(|input| as_locked(input).unwrap_or(input.into())).collect();
         for file in files.iter().map(String::as_str).chain([LOCK]) {
@@ -79,8 +80,11 @@ const OF_BOTH: [&str; 9] = [
 
 #[test]
 fn the_labs_are_stale_after_an_edit_of_any_input_or_of_a_module() {
-    let own =
-        ["code/zoo/build.rs", "src/lab/generated/consensus.js", "src/lab/generated/common.js"];
+    let own = [
+        "code/zoo/build.rs",
+        "code/web/lab/generated/consensus.js",
+        "code/web/lab/generated/common.js",
+    ];
     Built::new(LABS).assert_notices(&[&OF_BOTH[..], &own].concat());
 }
 

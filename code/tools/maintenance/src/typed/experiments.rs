@@ -9,7 +9,7 @@ use notes::page::Page;
 use serde::Deserialize;
 
 use super::{Notebook, typed};
-use crate::side_by_side;
+use checks::side_by_side;
 
 /// An entry of `examples/experiments.json`.
 #[derive(Deserialize)]

@@ -1,8 +1,8 @@
 //! The quick runs accept correct edits.
 
 use super::Notebook;
-use crate::side_by_side;
 use crate::stale::patches::CorrectEdit;
+use checks::side_by_side;
 
 #[test]
 #[ignore = "needs --thorough"]

@@ -6,11 +6,11 @@ mod releases;
 use std::fs;
 use std::process::Command;
 
-use book::mdbook;
-use checks::tables;
 use front::project::{Project, list_files};
+use maintenance::tables;
 use notes::fixture::Fixture;
 use paper::deck;
+use site::mdbook;
 
 const SUMMARY: &str = "src/SUMMARY.md";
 const LESSON: &str = "src/ch04-broadcast/4.1-logical-time.md";
@@ -110,8 +110,8 @@ impl Repository {
         let mut mdbook = mdbook::command(project, "mdbook".as_ref(), &site).unwrap();
         mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND", tool);
         mdbook.env("MDBOOK_OUTPUT__HTML__SEARCH", r#"{"enable": false}"#);
-        output_of(mdbook.env("CARGO_MANIFEST_DIR", project.code().join("tools/checks")));
-        deck::write_to(project, &site.join(book::offers::DECK)).unwrap();
+        output_of(mdbook.env("CARGO_MANIFEST_DIR", project.code().join("tools/maintenance")));
+        deck::write_to(project, &site.join(site::offers::DECK)).unwrap();
     }
 }
 

@@ -2,15 +2,14 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::time::SystemTime;
 
+use ::cache::{Contents, Kept, hash};
 use front::course::listed_pages;
 use front::project::{Project, list_files};
 use notes::dialects::property;
 use notes::page::Page;
 use walkdir::WalkDir;
-use xxhash_rust::xxh64::Xxh64;
 
 use crate::index::public::held_back::private_attachments;
 use crate::paths::{HEAD, beside, folded, with_slashes};
@@ -28,6 +27,25 @@ pub(crate) enum Input {
     Alias(String),
     /// A failure, which may not happen again: a compiler may have been stopped.
     Failure,
+}
+
+impl Kept for Input {
+    fn write(&self, text: &mut String) {
+        let (kind, name): (usize, _) = match self {
+            Self::Files(path) => (0, path),
+            Self::Listed(page) => (1, page),
+            Self::Named(name) => (2, name),
+            Self::Alias(alias) => (3, alias),
+            Self::Failure => (4, &String::new()),
+        };
+        kind.write(text);
+        name.write(text);
+    }
+
+    fn read(text: &mut &str) -> Option<Self> {
+        let kinds = [Self::Files, Self::Listed, Self::Named, Self::Alias];
+        Some(kinds.get(usize::read(text)?)?(String::read(text)?))
+    }
 }
 
 /// The notebook as one build sees it. Each part is read when it is first needed. Pages are named from `src/`.
@@ -139,19 +157,15 @@ impl<'a> Inputs<'a> {
 
     /// Hashes the names and the contents of files.
     fn state_of_files(&self, path: &str) -> Option<String> {
-        let (root, mut files, mut hasher) = (self.project.root(), Vec::new(), Xxh64::new(0));
-        list_files(&root.join(path), &mut files);
+        let mut files = Vec::new();
+        list_files(&self.project.root().join(path), &mut files);
         files.retain(|(file, ..)| !file.ends_with(HEAD));
-        files.sort_by(|a, b| a.0.as_os_str().cmp(b.0.as_os_str()));
-        for (file, date, _) in files {
-            let bytes = fs::read(&file).ok()?;
-            // A file that was saved during this build may have been read before the save.
-            if date.is_some_and(|date| (self.began..=SystemTime::now()).contains(&date)) {
-                return None;
-            }
-            hasher.update(format!("{file:?} {}\n", bytes.len()).as_bytes());
-            hasher.update(&bytes);
-        }
-        Some(format!("{:x}", hasher.digest()))
+        let contents = Contents::of(files.iter().map(|(file, ..)| file.as_path()));
+        // A file that was saved during this build may have been read before the save.
+        let during = self.began..=SystemTime::now();
+        let is_saved =
+            files.iter().any(|(_, date, _)| date.is_some_and(|date| during.contains(&date)));
+        let is_read = contents.0.values().all(Option::is_some);
+        (is_read && !is_saved).then(|| hash(&contents))
     }
 }

@@ -1,7 +1,7 @@
 //! All that the rest of the notebook needs to know about a page. While a page is unchanged, it is not read again.
 
 use anyhow::Result;
-use front::course::{Exercise, Stated};
+use front::course::Stated;
 use notes::dialects::property;
 use notes::document::Document;
 use notes::problem::Problem;
@@ -54,8 +54,6 @@ kept!(Facts {
     withheld,
     mentions
 });
-kept!(Exercise { number, title, kind, page, line });
-kept!(Stated { number, video, topics, exercises });
 
 impl Facts {
     /// Reads the facts of the page with this path below `src/`.

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use front::files::update;
 use front::project::Project;
+use shell::update;
 
 use crate::paths::IMPORTS;
 

@@ -1,13 +1,11 @@
 //! The files of the library that have been edited since the course's runs were recorded.
 
-#[path = "../../../../zoo/src/originals.rs"]
-mod stamp;
-
 use std::fs;
 
 use anyhow::{Context as _, Result};
 use front::project::Project;
 use notes::page::sources_below;
+use stamp::Stamp;
 
 /// The stamp of the library, from the root of the notebook.
 pub const FILE: &str = "code/zoo/originals.txt";
@@ -17,44 +15,51 @@ const LIBRARY: &str = "code/src";
 /// All that [`edited`] reads.
 pub(crate) const INPUTS: [&str; 2] = [FILE, LIBRARY];
 
-/// Returns the stamp for the library as it is. The files of `distsys` itself only export the other crates.
-pub fn current(project: &Project) -> Result<String> {
-    let files = sources_below(&project.root().join(LIBRARY))?;
-    let paths = files.iter().map(|file| project.name_of(file).split_off(LIBRARY.len() + 1));
-    Ok(paths.filter(|path| path.contains('/')).map(|path| line(project, &path) + "\n").collect())
+/// Returns whether the library differs from its stamp, if only by a new file.
+pub fn is_stale(project: &Project) -> Result<bool> {
+    Ok(stored(project) != current(project)?)
 }
 
 /// Writes the stamp. Returns whether that has changed it.
 pub fn bless(project: &Project) -> Result<bool> {
-    let (file, text) = (project.root().join(FILE), current(project)?);
-    if shell::read_text(&file).is_ok_and(|old| old.lines().eq(text.lines())) {
+    let now = current(project)?;
+    if stored(project) == now {
         return Ok(false);
     }
-    fs::write(file, text).map(|()| true).context(FILE)
+    fs::write(project.root().join(FILE), now.to_string()).map(|()| true).context(FILE)
 }
 
 /// Returns the files of the course's library, from the root of the notebook.
 pub(crate) fn all(project: &Project) -> Vec<String> {
-    let stamp = shell::read_text(project.root().join(FILE)).unwrap_or_default();
-    stamp
-        .lines()
-        .filter_map(|line| Some(format!("{LIBRARY}/{}", line.rsplit_once(' ')?.0)))
-        .collect()
+    stored(project).0.keys().map(|path| format!("{LIBRARY}/{path}")).collect()
 }
 
 /// Returns the files that differ from the stamp, from the root of the notebook. New files do not count.
 pub fn edited(project: &Project) -> Vec<String> {
-    let stamp = shell::read_text(project.root().join(FILE)).unwrap_or_default();
-    let edited = |old: &str| {
-        let (path, _) = old.rsplit_once(' ')?;
-        (line(project, path) != old).then(|| format!("{LIBRARY}/{path}"))
-    };
-    stamp.lines().filter_map(edited).collect()
+    let stamp = stored(project);
+    let edited = stamp.0.keys().filter(|path| stamp.is_edited(path, &text_of(project, path)));
+    edited.map(|path| format!("{LIBRARY}/{path}")).collect()
 }
 
-fn line(project: &Project, path: &str) -> String {
-    let text = shell::read_text(project.root().join(LIBRARY).join(path));
-    stamp::line(path, &text.unwrap_or_default())
+fn stored(project: &Project) -> Stamp {
+    Stamp::parse(&shell::read_text(project.root().join(FILE)).unwrap_or_default())
+}
+
+/// Returns the stamp for the library as it is. The files of `distsys` itself only export the other crates.
+fn current(project: &Project) -> Result<Stamp> {
+    let mut stamp = Stamp::default();
+    for file in sources_below(&project.root().join(LIBRARY))? {
+        let path = project.name_of(&file).split_off(LIBRARY.len() + 1);
+        if path.contains('/') {
+            let hash = stamp::of_items(&text_of(project, &path));
+            stamp.0.insert(path, hash);
+        }
+    }
+    Ok(stamp)
+}
+
+fn text_of(project: &Project, path: &str) -> String {
+    shell::read_text(project.root().join(LIBRARY).join(path)).unwrap_or_default()
 }
 
 /// Names the first of the edited files, and counts the others.

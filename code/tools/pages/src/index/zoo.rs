@@ -24,8 +24,8 @@ use notes::document::{Document, Fence};
 use super::withheld::Withheld;
 use crate::cache::kept;
 use change::{Patch, Source};
-use mutants::TOPICS;
 pub use mutants::Mutant;
+use mutants::TOPICS;
 
 /// Returns all mutants, also those that no page shows.
 pub fn all_mutants() -> impl Iterator<Item = &'static Mutant> {

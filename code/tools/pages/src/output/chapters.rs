@@ -223,7 +223,8 @@ impl Job {
         let mut messages = results[page].clone();
         if self.has_own_crate && !results.contains_key(owner::FOLDER) {
             let passes = Passes::open(project, &self.crates)?;
-            let outcome = own_crate::test(project, &passes, small_zoo::option(project))?;
+            let outcome =
+                own_crate::test(project, &self.crates, &passes, small_zoo::option(project))?;
             let failures: Vec<_> = outcome.problems.iter().map(Problem::to_string).collect();
             messages.extend(failures.clone());
             results.insert(owner::FOLDER.into(), failures);

@@ -74,7 +74,7 @@ fn store(project: &Project, wanted: Option<String>) -> Result<bool> {
     let Some(text) = wanted.filter(|text| Some(text) != old.as_ref()) else {
         return Ok(false);
     };
-    front::files::replace(&path, text).context(FILE)?;
+    shell::replace(&path, text).context(FILE)?;
     Ok(true)
 }
 

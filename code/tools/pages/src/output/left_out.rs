@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use anyhow::{Context as _, Result};
-use front::files::update;
+use shell::update;
 
 use crate::index::public::site::{ALSO_PUBLISH, Copies, is_shipped};
 use crate::index::public::{Inventory, Publication};

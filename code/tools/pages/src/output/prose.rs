@@ -1,4 +1,4 @@
-//! The text and the terms of all pages, for the search (`/src/search`). mdBook's own index is several times as large, and
+//! The text and the terms of all pages, for the search (`/code/web/search`). mdBook's own index is several times as large, and
 //! does not distinguish prose from code and from the labels of pictures. So book.toml leaves that index empty.
 
 mod sections;

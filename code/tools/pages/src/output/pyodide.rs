@@ -9,9 +9,9 @@ use std::{env, fs};
 
 use anyhow::{Context as _, Result, ensure};
 use front::project::Project;
-use notes::hash::sha256;
 use serde_json::json;
 use snippets::run_buttons::FOLDER;
+use stamp::sha256;
 
 use crate::cache::Cache;
 use crate::steps::{Files, python};
@@ -46,7 +46,7 @@ pub const PYODIDE_FILES: [(&str, usize, &str); 5] = [
 /// The environment variable that chooses a [`Source`].
 pub const VARIABLE: &str = "DISTSYS_PYODIDE";
 
-/// The file in the site's folder `bundles` that `src/python/files.js` reads.
+/// The file in the site's folder `bundles` that `code/web/python/files.js` reads.
 const MANIFEST: &str = "python/pyodide.json";
 
 /// Where Pyodide comes from.

@@ -8,13 +8,13 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use anyhow::{Context as _, Result, bail};
-use front::files::{is_unfinished, update};
 use front::project::{Project, clean};
 use notes::dialects::{visible, without_html_comments};
 use notes::document::Document;
 use notes::page::Page;
 use notes::problem::Problem;
 use serde_json::Value;
+use shell::{is_unfinished, update};
 use snippets::run_buttons::FOLDER;
 use walkdir::WalkDir;
 

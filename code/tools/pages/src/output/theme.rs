@@ -7,17 +7,17 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use front::files::update;
 use front::project::{Project, clean, list_files};
-use notes::hash::sha256;
 use notes::problem::Problem;
 use serde_json::Value;
+use shell::update;
+use stamp::sha256;
 
 use crate::paths::HEAD;
 use crate::steps::Files;
 
 /// The theme that book.toml names.
-const THEME: &str = "code/tools/book/theme";
+const THEME: &str = "code/web/theme";
 /// The owner's folder.
 pub const OWN: &str = "theme";
 const OWN_HEAD: &str = "theme/head.hbs";

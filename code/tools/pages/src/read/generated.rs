@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use notes::document::{Document, Edits};
-use notes::hash::sha256;
+use stamp::sha256;
 
 const BEGINNINGS: [&str; 2] = [" generated: ", " measured: "];
 const END: &str = " end ";

@@ -9,12 +9,10 @@ use front::{names, owner};
 use notes::document::{Document, Edits};
 use notes::include::warn;
 use notes::page::Page;
-use snippets::run_buttons::{self, Breadth, Button, Buttons, Runnable};
+use snippets::run_buttons::{self, Breadth, Buttons, Runnable};
 use snippets::{playground, recorded};
 
-use crate::cache::{Cache, kept};
-
-kept!(Button { words, bundle, recorded });
+use crate::cache::Cache;
 
 /// Makes the Run buttons of a page work. Each is kept by itself, so that an edit of the prose bundles nothing.
 /// `playground` is the address of another compiler than the Rust Playground.

@@ -11,8 +11,8 @@ mod spacetime;
 mod tests;
 
 use notes::document::{Document, Edits, Fence};
-use notes::hash::sha256;
 use notes::problem::Problem;
+use stamp::sha256;
 
 use figure::Figure;
 use lines::Mistakes;

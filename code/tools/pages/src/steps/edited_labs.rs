@@ -2,25 +2,17 @@
 //!
 //! The stamp of the labs has a hash of each source file from which they were compiled.
 
-use front::project::Project;
 use notes::document::{Document, Edits};
-use snippets::bundle::tokens::without_comments;
+use stamp::Stamp;
 
 use crate::cache::Cache;
-use crate::index::code_hash;
 use crate::index::sources::{self, Files, Key, SourceMap};
 
 /// The stamp of the labs, from the root of the notebook.
-pub const STAMP: &str = "src/lab/generated/sources.txt";
+pub const STAMP: &str = "code/web/lab/generated/sources.txt";
 
 /// The folder of the algorithms, from the root of the notebook.
 const ALGORITHMS: &str = "code/src/algorithms";
-
-/// Returns whether a file differs from the stamp. A new module in its folder does not count.
-fn is_edited(project: &Project, stamp: &str, path: &str) -> bool {
-    let text = shell::read_text(project.root().join(path)).unwrap_or_default();
-    !stamp.contains(&format!("{path} {}", code_hash::of_items(&without_comments(&text))))
-}
 
 /// Puts a notice before each lab of a page that runs an edited algorithm.
 pub(super) fn edits(page: &Document, map: &SourceMap, cache: &Cache<'_>) -> Edits {
@@ -33,8 +25,10 @@ pub(super) fn edits(page: &Document, map: &SourceMap, cache: &Cache<'_>) -> Edit
         cache.depend_on(&[STAMP, sources::FILE]);
         cache.depend_on(&Vec::from_iter(&used));
         let Ok(stamp) = shell::read_text(project.root().join(STAMP)) else { break };
+        let stamp = Stamp::parse(&stamp);
+        let text = |file: &str| shell::read_text(project.root().join(file)).unwrap_or_default();
         let mut edited = used.clone();
-        edited.retain(|file| file.starts_with(ALGORITHMS) && is_edited(project, &stamp, file));
+        edited.retain(|file| file.starts_with(ALGORITHMS) && stamp.is_edited(file, &text(file)));
         let names: Vec<_> = edited
             .iter()
             .map(|it| format!("<code>{}</code>", &it[ALGORITHMS.len() + 1..]))
@@ -74,6 +68,7 @@ mod tests {
     use std::fs;
 
     use super::*;
+    use front::project::Project;
     use notes::fixture::Fixture;
     use notes::page::files_below;
     use std::path::PathBuf;
@@ -81,7 +76,7 @@ mod tests {
     /// Stamps the algorithms, as a build of the labs does.
     fn record(project: &Project) {
         let line = |path: PathBuf| {
-            let hash = code_hash::of_rust(&fs::read_to_string(&path).unwrap());
+            let hash = stamp::of_rust(&fs::read_to_string(&path).unwrap());
             format!("{} {hash}\n", project.name_of(&path))
         };
         let files = files_below(&project.root().join(ALGORITHMS), "rs").unwrap();
@@ -108,8 +103,9 @@ mod tests {
             let code = paths
                 .iter()
                 .map(|path| (path.as_str(), "fn next(n: u64) -> u64 {\n    n + 1\n}\n"));
-            let fixture =
-                Fixture::new(&code.chain([("src/lab/generated/time.js", "")]).collect::<Vec<_>>());
+            let fixture = Fixture::new(
+                &code.chain([("code/web/lab/generated/time.js", "")]).collect::<Vec<_>>(),
+            );
             record(fixture.project());
             let labs = golden(&Project::find().unwrap());
             Notebook(fixture, labs.iter().map(|path| fs::read_to_string(path).unwrap()).collect())

@@ -3,7 +3,7 @@
 use anyhow::Result;
 use notes::document::{Document, Edits};
 use snippets::editable::guest::Guests;
-use snippets::editable::{self, Placed, ShownLines, Widget};
+use snippets::editable::{self, Placed, Widget};
 use snippets::run_buttons::Buttons;
 
 use super::{buttons, page_judge};
@@ -16,8 +16,6 @@ struct Made {
     mistake: Option<String>,
 }
 
-kept!(ShownLines { path, origins });
-kept!(Widget { html, files, name, shown });
 kept!(Made { widget, mistake });
 
 /// Replaces each directive by its button, and marks the listings of its files. Each button is kept by itself, so that

@@ -14,10 +14,10 @@ use crate::cache::Cache;
 use crate::index::placements::{Placement, is_algorithm, placements, unreached};
 
 /// The compiled judge, from the root of the notebook.
-pub const MODULE: &str = "code/live/judge/judge.wasm.gz";
+pub const MODULE: &str = "code/web/judge/judge.wasm.gz";
 
 /// The folder of the verdicts that `tests/browser/record-verdicts.mjs` writes.
-const RECORDED: &str = "code/live/judge/recorded";
+const RECORDED: &str = "code/web/judge/recorded";
 
 /// Its file in the site's folder `bundles`. Some servers would unpack a file that ends in `.gz`.
 const PUBLISHED: &str = "judge.bin";

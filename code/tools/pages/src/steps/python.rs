@@ -20,7 +20,7 @@ const INPUTS: [&str; 7] = [
     "code/python/distsys",
     "code/grader/templates/about",
     "code/grader/templates/guarantees",
-    "src/lab/NOTICES.txt",
+    "code/web/lab/NOTICES.txt",
     "LICENSE-MIT",
 ];
 

@@ -23,12 +23,12 @@ use front::examples;
 use front::project::Project;
 use notes::dialects::visible;
 use notes::document::{Directive, Document, Edits};
-use notes::hash::sha256;
 use notes::page::Page;
 use notes::problem::Problem;
 use snippets::Outcome;
 use snippets::editable::Program;
 use snippets::passes::{Key, Passes, Test};
+use stamp::sha256;
 
 use crate::cache::{Cache, kept};
 use crate::index::exercises::{Run, Sources, Suites, Target};

@@ -1,45 +1,79 @@
 //! Writes the deck's ZIP archive, and recognises one that it wrote.
 
-use std::io::{Cursor, Read as _, Write as _};
+use std::io::{Read as _, Write as _};
 
-use zip::result::ZipResult;
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter};
+use anyhow::Result;
+use flate2::Compression;
+use flate2::bufread::DeflateDecoder;
+use flate2::write::DeflateEncoder;
+use rawzip::{
+    CompressionMethod, ZipArchive, ZipArchiveWriter, ZipFileHeaderRecord, ZipSliceArchive,
+};
 
-/// The compression level, low enough to be fast in an unoptimised build.
-const LEVEL: i64 = 1;
 /// The most bytes that are read of a file in an archive.
 const LARGEST: u64 = 1 << 26;
+/// The year of a file without a date, which is the earliest that an archive can state.
+const NO_YEAR: u16 = 1980;
 
 /// Returns an archive with these files: their names and contents. It has no date, so equal decks are equal files.
-pub(super) fn write(files: &[(String, Vec<u8>)]) -> ZipResult<Vec<u8>> {
-    let options = SimpleFileOptions::default()
-        .compression_method(CompressionMethod::Deflated)
-        .compression_level(Some(LEVEL))
-        .last_modified_time(DateTime::default());
-    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+pub(super) fn write(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, content) in files {
-        archive.start_file(name, options)?;
-        archive.write_all(content)?;
+        let file = archive.new_file(name).compression_method(CompressionMethod::DEFLATE);
+        let (mut entry, checksum) = file.start()?;
+        // A higher level would be slow in an unoptimised build.
+        let mut writer = checksum.wrap(DeflateEncoder::new(&mut entry, Compression::fast()));
+        writer.write_all(content)?;
+        let (encoder, descriptor) = writer.finish()?;
+        encoder.finish()?;
+        entry.finish(descriptor)?;
     }
-    Ok(archive.finish()?.into_inner())
+    Ok(archive.finish()?)
+}
+
+/// Returns the names and contents of the files in an archive of [`write()`].
+pub(crate) fn read(archive: &[u8]) -> Result<Vec<(String, Vec<u8>)>> {
+    let archive = ZipArchive::from_slice(archive)?;
+    let (mut entries, mut files) = (archive.entries(), Vec::new());
+    while let Some(entry) = entries.next_entry()? {
+        let name = String::from_utf8_lossy(entry.file_path().as_bytes()).into_owned();
+        files.push((name, content(&archive, &entry, u64::MAX)?));
+    }
+    Ok(files)
 }
 
 /// Returns the content of the first file, if it has this name and, like those of [`write()`], no date.
 pub(super) fn first(archive: &[u8], name: &str) -> Option<Vec<u8>> {
-    let mut archive = ZipArchive::new(Cursor::new(archive)).ok()?;
-    let index = archive.index_for_name(name).filter(|index| *index == 0)?;
-    let file = archive.by_index(index).ok()?;
-    if file.last_modified() != Some(DateTime::default()) {
+    let archive = ZipArchive::from_slice(archive).ok()?;
+    let entry = archive.entries().next_entry().ok()??;
+    if entry.file_path().as_bytes() != name.as_bytes() || entry.last_modified().year() != NO_YEAR {
         return None;
     }
+    content(&archive, &entry, LARGEST).ok()
+}
+
+/// Returns at most this many bytes of a file.
+fn content(
+    archive: &ZipSliceArchive<&[u8]>,
+    entry: &ZipFileHeaderRecord<'_>,
+    most: u64,
+) -> Result<Vec<u8>> {
     let mut content = Vec::new();
-    file.take(LARGEST).read_to_end(&mut content).ok()?;
-    Some(content)
+    let packed = archive.get_entry(entry.wayfinder())?;
+    packed
+        .verifying_reader(DeflateDecoder::new(packed.data()))
+        .take(most)
+        .read_to_end(&mut content)?;
+    Ok(content)
 }
 
 #[cfg(test)]
 mod tests {
+    use std::io::Cursor;
+
+    use zip::write::SimpleFileOptions;
+    use zip::{DateTime, ZipWriter};
+
     use super::*;
 
     #[test]
@@ -53,5 +87,12 @@ mod tests {
         let mut export = ZipWriter::new(Cursor::new(Vec::new()));
         export.start_file("a", SimpleFileOptions::default().last_modified_time(date)).unwrap();
         assert_eq!(first(export.finish().unwrap().get_ref(), "a"), None);
+
+        // The last release wrote its decks with this library.
+        let mut released = ZipWriter::new(Cursor::new(Vec::new()));
+        let undated = SimpleFileOptions::default().last_modified_time(DateTime::default());
+        released.start_file("a", undated).unwrap();
+        released.write_all(b"one").unwrap();
+        assert_eq!(first(released.finish().unwrap().get_ref(), "a").unwrap(), b"one");
     }
 }

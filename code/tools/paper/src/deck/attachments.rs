@@ -6,7 +6,7 @@ use std::path::Path;
 
 use front::course::markdown::decoded;
 use front::project::clean;
-use notes::hash::sha256;
+use stamp::sha256;
 
 use crate::tree::{Node, parse, write};
 

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use anyhow::Result;
 use serde_json::{Value as Json, json};
-use sha2::{Digest as _, Sha256};
 
 use super::sqlite::{Table, Value, database};
 use crate::CREDIT;
@@ -128,7 +127,7 @@ fn rows(notes: &[Note]) -> (Rows, Rows) {
 
 /// Returns a stable id for a note. Anki reads it as the note's creation time in milliseconds.
 fn id_of(guid: &str) -> i64 {
-    let hash = Sha256::digest(guid);
+    let hash = hmac_sha256::Hash::hash(guid.as_bytes());
     let number = hash.iter().take(6).fold(0, |number, byte| number << 8 | i64::from(*byte));
     1_600_000_000_000 + number % 100_000_000_000
 }

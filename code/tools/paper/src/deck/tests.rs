@@ -135,7 +135,7 @@ fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
     );
     assert!(answer.contains("A sends m1 to B") && answer.ends_with("<p>A does.</p>"), "{answer}");
     assert!(picture.contains(">m1</text>") && picture.contains(".run-svg .run-line"));
-    let deck = fixture.project().root().join(book::offers::DECK);
+    let deck = fixture.project().root().join(site::offers::DECK);
     assert_eq!(write_to(fixture.project(), &deck).unwrap(), (1, 1));
 }
 
@@ -194,7 +194,7 @@ fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let record = old_record("A tree.");
     let fixtures = ["A tree.", "Every tree."].map(|answer| notebook(answer, &record));
     let decks = fixtures.each_ref().map(|fixture| {
-        let deck = fixture.project().root().join(book::offers::DECK);
+        let deck = fixture.project().root().join(site::offers::DECK);
         assert_eq!(write_to(fixture.project(), &deck).unwrap(), (2, 1));
         deck
     });

@@ -13,7 +13,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use anyhow::{Context as _, Result};
 use front::project::Project;
 use pages::output::cards::is_of_the_course;
-use sha2::{Digest as _, Sha256};
 
 /// The course's record, from the root of the notebook.
 const RECORD: &str = "code/tools/paper/card-times.txt";
@@ -52,8 +51,7 @@ impl Times {
 
     /// Returns the time since which the card has had this content.
     pub(super) fn of(&mut self, id: &str, content: &str) -> i64 {
-        let hash = Sha256::digest(content.replace('\r', ""));
-        let hash: String = hash.iter().take(6).map(|byte| format!("{byte:02x}")).collect();
+        let hash = stamp::sha256(content.replace('\r', ""), 12);
         let entry = self.latest.entry(id.to_owned()).or_default();
         if entry.1 != hash {
             // Later than the old content, even if the clock was set back.
@@ -119,7 +117,7 @@ fn entries(file: &Path) -> Entries {
 fn write(file: &Path, entries: &Entries) -> std::io::Result<()> {
     let lines = entries.iter().map(|(id, (time, hash))| format!("{time} {hash} {id}\n"));
     fs::create_dir_all(file.parent().unwrap_or(file))?;
-    front::files::replace(file, lines.collect::<String>())
+    shell::replace(file, lines.collect::<String>())
 }
 
 #[cfg(test)]

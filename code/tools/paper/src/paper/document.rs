@@ -51,8 +51,7 @@ impl Links {
         let file = |start: &'static str, end: &'static str| {
             hrefs.iter().find(move |href| href.starts_with(start) && href.ends_with(end)).cloned()
         };
-        let styles =
-            ["fonts/fonts", "highlight", "code/tools/book/theme/notebook", "code/live/theme/runs"];
+        let styles = ["fonts/fonts", "highlight", "code/web/theme/notebook", "code/web/theme/runs"];
         let title = html
             .split_once("<h1 class=\"menu-title\">")
             .and_then(|(_, rest)| rest.split_once("</h1>"));

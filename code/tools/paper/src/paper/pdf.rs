@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, Error, Result};
-use book::offers::{PDFS, pdf_of};
 use front::compile::compile;
 use front::course::{Chapter, Course};
 use front::programs::tool_arguments;
 use front::project::Project;
+use site::offers::{PDFS, pdf_of};
 
 use super::chromium::Chromium;
 use super::document;

@@ -1,14 +1,13 @@
 //! The files of a built notebook, as a reader can open them.
 
 use std::fs;
-use std::io::{Cursor, Read as _};
+use std::io::Read as _;
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, anyhow};
 use flate2::read::GzDecoder;
 use walkdir::WalkDir;
-use zip::ZipArchive;
 
 /// The program that extracts the text of a PDF.
 pub(super) const PDF_READER: &str = "pdftotext";
@@ -38,8 +37,9 @@ pub(super) fn all(folder: &Path) -> Result<Vec<File>> {
 pub(super) fn unpacked(site: &Path) -> Result<Vec<File>> {
     let mut files = Vec::new();
     for (name, bytes) in all(site)? {
-        if name == book::offers::DECK {
-            let inside = unzipped(&bytes).with_context(|| format!("{name} cannot be unpacked"))?;
+        if name == site::offers::DECK {
+            let inside = crate::deck::archive::read(&bytes)
+                .with_context(|| format!("{name} cannot be unpacked"))?;
             files.extend(inside.into_iter().map(|it| (format!("{name}/{}", it.0), it.1)));
         } else if bytes.starts_with(GZIP) {
             let mut inside = Vec::new();
@@ -53,18 +53,6 @@ pub(super) fn unpacked(site: &Path) -> Result<Vec<File>> {
         }
     }
     Ok(files)
-}
-
-/// Returns the files in a ZIP archive.
-fn unzipped(archive: &[u8]) -> Result<Vec<File>> {
-    let mut archive = ZipArchive::new(Cursor::new(archive))?;
-    let count = archive.len();
-    let read = |index| {
-        let (mut file, mut content) = (archive.by_index(index)?, Vec::new());
-        file.read_to_end(&mut content)?;
-        Ok((String::from_utf8_lossy(file.name_raw()).into_owned(), content))
-    };
-    (0..count).map(read).collect()
 }
 
 fn text_of_pdf(pdf: &Path) -> Result<Vec<u8>> {

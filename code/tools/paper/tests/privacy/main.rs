@@ -44,7 +44,7 @@ impl Notebook {
             "[book]\nsrc = '.staged/mdbook'\n[build]\nextra-watch-dirs = ['src']\n\
              [preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n\
              also-publish = ['place13/.well-known', 'place13/.nojekyll']\n\
-             [output.html]\ntheme = 'code/tools/book/theme'\n"
+             [output.html]\ntheme = 'code/web/theme'\n"
         );
         let fixture = Fixture::new(&[
             ("book.toml", &book),
@@ -53,7 +53,7 @@ impl Notebook {
             // The tool recognises its notebook by these two.
             ("code/tools/front/src/course.rs", ""),
             ("code/tools/pages/Cargo.toml", ""),
-            ("code/tools/book/theme/.keep", ""),
+            ("code/web/theme/.keep", ""),
             ("code/src/lib.rs", ""),
             ("src/introduction.md", TABLES),
             ("src/glossary.md", TERMS),
@@ -66,7 +66,7 @@ impl Notebook {
             notebook.write(&real.name_of(&file), &fs::read_to_string(&file).unwrap());
         }
         let mut order: Vec<_> = (0..PLACES.len()).collect();
-        order.sort_by_key(|number| notes::hash::sha256(format!("{seed} {number}"), 8));
+        order.sort_by_key(|number| stamp::sha256(format!("{seed} {number}"), 8));
         let lines: String = order.into_iter().map(|number| notebook.plant(number, seed)).collect();
         notebook.write(
             "src/SUMMARY.md",

@@ -66,7 +66,7 @@ impl Program {
         Ok(Program { files: reader.files })
     }
 
-    /// Returns the program as one file, as `src/edit/program.js` does.
+    /// Returns the program as one file, as `code/web/edit/program.js` does.
     pub fn joined(&self) -> String {
         self.with_modules(&self.files[0])
     }

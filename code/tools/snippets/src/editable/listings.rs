@@ -13,6 +13,8 @@ pub struct ShownLines {
     pub origins: Vec<usize>,
 }
 
+cache::kept!(ShownLines { path, origins });
+
 /// Returns the [`ShownLines::origins`] of a text that was made from `source` by tidying it.
 pub(super) fn origins(source: &str, shown: &str) -> Vec<usize> {
     let source: Vec<_> = source.lines().map(str::trim).collect();

@@ -73,7 +73,7 @@ document.addEventListener("DOMContentLoaded", () => {
         return group.insertAdjacentElement(group.matches(".algorithm") ? "beforeend" : "afterend", box);
     }
 
-    /** Returns whether src/edit/drafts.js has stored a draft of a box's program. @param {HTMLElement} box */
+    /** Returns whether code/web/edit/drafts.js has stored a draft of a box's program. @param {HTMLElement} box */
     function hasDraft({ dataset: { draft, paths = "" } }) {
         try {
             if (draft) return Object.keys(localStorage).some((key) => key.startsWith(`notebook-rust-draft ${site} ${draft} `));
@@ -83,7 +83,7 @@ document.addEventListener("DOMContentLoaded", () => {
         }
     }
 
-    /** Opens the editor whose run was going on before a reload, which then says so (src/edit/interruption.js). */
+    /** Opens the editor whose run was going on before a reload, which then says so (code/web/edit/interruption.js). */
     function reopenInterrupted() {
         try {
             const box = [...boxes.keys()].find(({ dataset }) => sessionStorage.getItem(`distsys-running ${location.pathname} ${dataset.name}`) !== null);
@@ -117,7 +117,7 @@ document.addEventListener("DOMContentLoaded", () => {
         }
     }
 
-    /** Follows an address such as `#edit=fifo_link&find=while`, as src/edit/links.js describes it. */
+    /** Follows an address such as `#edit=fifo_link&find=while`, as code/web/edit/links.js describes it. */
     async function followAddress() {
         const name = new URLSearchParams(location.hash.slice(1)).get("edit");
         const named = (/** @type {string} */ wanted) => [...boxes.keys()].find((box) => box.dataset.name === wanted);

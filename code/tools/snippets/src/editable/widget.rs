@@ -1,8 +1,8 @@
-//! What a page gets for a program: a button, and the files that `src/edit` loads when the reader presses it.
+//! What a page gets for a program: a button, and the files that `code/web/edit` loads when the reader presses it.
 
 use anyhow::Result;
-use notes::hash::sha256;
 use serde_json::{Value, json};
+use stamp::sha256;
 
 use super::listings::{ShownLines, origins};
 use super::{Editor, Program};
@@ -22,10 +22,12 @@ pub struct Widget {
     pub shown: Vec<ShownLines>,
 }
 
+cache::kept!(Widget { html, files, name, shown });
+
 /// What a published page needs to judge a program by itself.
 #[derive(Default)]
 pub struct PageJudge {
-    /// A `JudgeInPage` of `src/edit/page-judge.js`, or `null` if the program has only its quick runs there.
+    /// A `JudgeInPage` of `code/web/edit/page-judge.js`, or `null` if the program has only its quick runs there.
     pub data: Value,
     /// The names and texts of further files in the site's folder `bundles`.
     pub files: Vec<(String, String)>,

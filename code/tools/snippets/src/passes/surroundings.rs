@@ -2,18 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::fs::File;
-use std::hash::{Hash, Hasher};
-use std::io::{self, BufRead as _, BufReader};
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
 use anyhow::{Context as _, Result};
+use cache::{hash, hash_of_file};
 use front::owner;
 use front::project::{Project, is_folder_of_a_tool};
 use walkdir::{DirEntry, WalkDir};
-use xxhash_rust::xxh64::Xxh64;
 
 use crate::externs::Dependency;
 
@@ -31,8 +28,7 @@ const SETTINGS: [&str; 9] = [
 ];
 
 /// The files and folders that the notebook's commands write outside the build folder.
-const WRITTEN: [&str; 4] =
-    [".staged", "book", "code/projects.txt", "code/tools/book/theme/head.hbs"];
+const WRITTEN: [&str; 4] = [".staged", "book", "code/projects.txt", "code/web/theme/head.hbs"];
 
 /// The names by which code reaches the disk, the environment, the network or another program. A false alarm only costs time.
 const OUTSIDE: [&str; 11] = [
@@ -173,24 +169,4 @@ fn settings() -> BTreeMap<OsString, OsString> {
     let is_setting =
         |name: &str| name != super::FRESH && SETTINGS.iter().any(|start| name.starts_with(start));
     env::vars_os().filter(|(name, _)| is_setting(&name.to_string_lossy())).collect()
-}
-
-pub(super) fn hash(value: &impl Hash) -> String {
-    let mut hasher = Xxh64::new(0);
-    value.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
-}
-
-/// Hashes a file in pieces, because an attachment may be a video. Returns `None` if it cannot be read.
-pub(super) fn hash_of_file(path: &Path) -> Option<u64> {
-    let read = || -> io::Result<u64> {
-        let mut file = BufReader::with_capacity(1 << 16, File::open(path)?);
-        let mut hasher = Xxh64::new(0);
-        while !file.fill_buf()?.is_empty() {
-            hasher.update(file.buffer());
-            file.consume(file.buffer().len());
-        }
-        Ok(hasher.digest())
-    };
-    read().ok()
 }

@@ -92,7 +92,7 @@ fn a_link_to_a_private_folder_fails_no_test_here_or_in_a_clone() {
     assert!(!report.contains(next::WILL_FAIL) && !staged(&fixture).contains("SECRET"), "{report}");
     git(&fixture, "clean --force -d -X");
     assert!(!fixture.project().src().join("v/one").exists());
-    assert_eq!(crate::links::check(fixture.project(), &fixture.pages()).unwrap().1, []);
+    assert_eq!(site::links::check(fixture.project(), &fixture.pages()).unwrap().1, []);
 }
 
 #[test]

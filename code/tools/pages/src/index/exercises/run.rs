@@ -165,7 +165,7 @@ fn program(project: &Project, folder: &Path, path: &str) -> Result<Option<Progra
 }
 
 fn is_named(project: &Project, name: &str) -> bool {
-    let is_scenario = names::scenarios(project).known.iter().any(|known| known == name);
+    let is_scenario = names::scenarios().known.iter().any(|known| known == name);
     is_scenario || examples::named_in(project, name).is_some()
 }
 

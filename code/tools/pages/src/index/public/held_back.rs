@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
-use front::files::update;
 use front::project::Project;
 use serde_json::{Value, json};
+use shell::update;
 use walkdir::WalkDir;
 
 use super::rules::{OF_IMPORTS, Paths};

@@ -7,8 +7,8 @@ use std::path::Path;
 
 use anyhow::{Context as _, Error, Result};
 use front::course::{KEPT_FROM_GIT, absent_pages, is_of_the_course, listed_pages};
-use front::files::update;
 use front::project::Project;
+use shell::update;
 
 use super::held_back::{HeldBack, write_private};
 use super::rules::{OF_BUILDS, Paths};

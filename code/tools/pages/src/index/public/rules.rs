@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use anyhow::{Context as _, Result};
-use front::files::replace;
 use front::project::Project;
+use shell::replace;
 
 use super::git::{Rules, local_rules};
 use crate::paths::composed;

@@ -1,4 +1,5 @@
-//! The files that a site gets from `src/`, beside its pages. All paths are relative to that folder.
+//! The files that a site gets beside its pages: from `src/`, and the scripts of `code/web/`. All paths
+//! are relative to the root of the site.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -13,8 +14,12 @@ use crate::paths::{PRIVATE_ATTACHMENTS, with_slashes};
 /// The key of `[preprocessor.notebook]` that names the files which no page uses.
 pub(crate) const ALSO_PUBLISH: &str = "also-publish";
 
-/// Our own scripts and labs. They load each other, so no page names them all.
-const SCRIPTS: &str = include_str!("scripts.txt");
+/// The folders of `code/web` that every site gets whole, because their scripts load each other. The
+/// theme is not among them, because mdBook copies it.
+const SCRIPTS: [&str; 5] = ["edit", "lab", "python", "review", "search"];
+
+/// The picture in the previews of links.
+const PREVIEW: &str = "preview.png";
 
 /// The files of a site, each with the file that is copied there.
 pub(crate) type Copies = BTreeMap<String, PathBuf>;
@@ -77,7 +82,7 @@ pub(crate) fn copies(
     named: &[String],
     withheld: &Withheld,
 ) -> Result<Copies> {
-    let mut others: Vec<_> = scripts().map(String::from).collect();
+    let mut others = vec![PREVIEW.to_owned()];
     for name in named {
         others.extend(files_named(project, name)?);
     }
@@ -86,16 +91,16 @@ pub(crate) fn copies(
         let original = project.src().join(&file);
         copies.extend(original.is_file().then_some((file, original)));
     }
+    for file in SCRIPTS.iter().flat_map(|folder| Inventory::of(&project.web(), folder).files) {
+        let original = project.web().join(&file);
+        copies.insert(file, original);
+    }
     Ok(copies)
 }
 
-pub(super) fn scripts() -> impl Iterator<Item = &'static str> {
-    SCRIPTS.lines()
-}
-
-/// Returns whether a file comes with the course: a script, or a picture of the zoo.
+/// Returns whether a file comes with the course: a picture of the zoo, or that of previews.
 pub(crate) fn is_shipped(file: &str) -> bool {
-    file.starts_with("zoo/runs/") || scripts().any(|script| script == file)
+    file.starts_with("zoo/runs/") || file == PREVIEW
 }
 
 /// Returns the file that book.toml names, or the files of that folder that are not private.

@@ -40,26 +40,12 @@ fn git(fixture: &Fixture, arguments: &[&str]) {
 }
 
 #[test]
-#[ignore = "needs git"]
-fn the_list_of_scripts_has_those_that_git_tracks() {
-    let src = Project::find().unwrap().src();
-    let asked = ["ls-files", "-z", "edit", "lab", "python", "review", "search", "preview.png"];
-    let mut tracked = git::paths(&src, git::run(&src, &asked)).unwrap();
-    tracked.retain(|file| !file.ends_with(".md"));
-    assert_eq!(
-        site::scripts().map(String::from).collect::<BTreeSet<_>>(),
-        tracked,
-        "see scripts.txt"
-    );
-}
-
-#[test]
 fn a_site_gets_what_the_visible_text_links_to_shows_or_runs() {
     let page = "![](p.png) [d](demo) <video poster='v.jpg'></video> [e](https://example.org/no.png) [b](b.html)\n\n\
         %%![](no.png)%% <!-- ![](no.png) --> `![](no.png)` no.png\n\n\
         {{#include all.txt}}\n\n{{#include part.txt:1}}\n\n{{#run main.py < no.txt}}\n";
     let others = "src/p.png src/v.jpg src/no.png src/no.txt src/no.csv src/net.py src/demo/no.png \
-        src/demo/font.woff src/demo/more.css src/b.md src/b.html src/lab/no.js src/lab/lab.js";
+        src/demo/font.woff src/demo/more.css src/b.md src/b.html src/lab/no.js code/web/lab/lab.js";
     let mut notebook = with_page(page, others);
     notebook.extend([
         ("src/all.txt", "one\n"),

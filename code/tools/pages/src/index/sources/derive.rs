@@ -179,7 +179,7 @@ impl<'t, 'a> Finder<'t, 'a> {
         Self {
             project,
             library,
-            scenarios: names::scenarios(project).known,
+            scenarios: names::scenarios().known,
             lectures: RUNS.iter().flat_map(|run| run.ids).copied().collect(),
             mutants: mutants::TOPICS
                 .iter()

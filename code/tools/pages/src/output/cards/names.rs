@@ -12,8 +12,8 @@ use std::fs;
 use anyhow::{Context as _, Result};
 use front::course::section_of_lesson;
 use front::project::Project;
-use notes::hash::sha256;
 use serde_json::{Value, json};
+use stamp::sha256;
 
 use super::Question;
 use super::place::stems;

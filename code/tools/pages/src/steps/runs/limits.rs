@@ -7,9 +7,6 @@ use std::{env, fs};
 use anyhow::{Context as _, Result};
 use snippets::deadline::{self, Ended};
 
-/// Gives the command in its arguments 2 GB. Some systems refuse the limit.
-const WITH_MEMORY_LIMIT: &str = "ulimit -d 2097152 2>/dev/null; exec \"$@\"";
-
 /// The module that notes uncaught exceptions, and the variable that tells it where.
 const HOOKS: &str = include_str!("sitecustomize.py");
 const UNCAUGHT: &str = "NOTEBOOK_UNCAUGHT";
@@ -34,7 +31,7 @@ pub(super) struct Setting<'a> {
     pub(super) catches_panics: bool,
 }
 
-pub(super) fn run(program: &Command, setting: &Setting<'_>) -> Result<Finished> {
+pub(super) fn run(command: &mut Command, setting: &Setting<'_>) -> Result<Finished> {
     let Setting { input, scratch, catches_panics } = *setting;
     let hooks = scratch.join("hooks");
     let record = scratch.join("uncaught.txt");
@@ -42,7 +39,6 @@ pub(super) fn run(program: &Command, setting: &Setting<'_>) -> Result<Finished> 
         .and_then(|()| fs::write(hooks.join("sitecustomize.py"), HOOKS))
         .and_then(|()| fs::write(&record, ""))
         .with_context(|| scratch.display().to_string())?;
-    let mut command = with_memory_limit(program);
     // Any program may start Python, so all get these.
     let owners = env::var_os("PYTHONPATH").filter(|path| !path.is_empty());
     let path = [hooks].into_iter().chain(owners.iter().flat_map(env::split_paths));
@@ -51,23 +47,10 @@ pub(super) fn run(program: &Command, setting: &Setting<'_>) -> Result<Finished> 
     command.envs([("PYTHONUNBUFFERED", "1"), ("PYTHONUTF8", "1"), ("PYTHONIOENCODING", "utf-8")]);
     // Nobody would close the window of a plot, and no `__pycache__` belongs among the pages.
     command.envs([("NO_COLOR", "1"), ("MPLBACKEND", "Agg"), ("PYTHONDONTWRITEBYTECODE", "1")]);
-    let ended = deadline::whole_output_in_time(&mut command, input, scratch)?;
+    let ended = deadline::whole_output_in_time(command, input, scratch)?;
     let exception = shell::read_text(&record)?.lines().next().map(str::to_owned);
     let uncaught = exception.or_else(|| panic_in(&ended.said, catches_panics));
     Ok(Finished { uncaught: uncaught.filter(|_| ended.has_passed), ended })
-}
-
-fn with_memory_limit(program: &Command) -> Command {
-    let mut command = Command::new(if cfg!(unix) { "sh".as_ref() } else { program.get_program() });
-    if cfg!(unix) {
-        command.args(["-c", WITH_MEMORY_LIMIT, "sh"]).arg(program.get_program());
-    }
-    command.args(program.get_args());
-    command.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    if let Some(folder) = program.get_current_dir() {
-        command.current_dir(folder);
-    }
-    command
 }
 
 /// Describes the first panic that Rust has reported. It has no hook that can be set from outside, so its report must do.

@@ -27,6 +27,8 @@ pub(super) struct Output {
     pub(super) text: String,
 }
 
+crate::cache::kept!(Output { has_passed, text });
+
 impl Output {
     /// Cuts the output of a program that has run in this folder.
     pub(super) fn of(finished: &Finished, project: &Project, folder: &Path) -> Self {

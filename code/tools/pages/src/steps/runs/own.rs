@@ -9,6 +9,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use ::cache::Store;
 use anyhow::{Context as _, Error, Result, bail, ensure};
 use figures::drawing::escape;
 use front::project::Project;
@@ -139,11 +140,11 @@ impl<'a> OwnRun<'a> {
             .and_then(|()| fs::File::create(scratch.join("lock")))
             .and_then(|file| file.lock().map(|()| file))
             .with_context(|| scratch.display().to_string())?;
-        let record =
-            scratch.join(cache::hash(&[&format!("{self:?} {limit:?}"), &self.interpreter()]));
+        let (store, name) = (Store(scratch.clone()), format!("{self:?} {limit:?}"));
+        let interpreter = self.interpreter();
         // A grade takes long and fails no test, so builds and tests share it.
         let is_kept = cache.keeps_results() || self.task == Task::Grade;
-        let last = is_kept.then(|| LastRun::read(&record)).flatten();
+        let last = is_kept.then(|| store.load::<LastRun>(&name, &interpreter)).flatten();
         let mut before = Inputs::read(project, self, needs);
         if let Some(output) = last.as_ref().and_then(|last| last.output_for(&before)) {
             return Ok(output);
@@ -152,7 +153,8 @@ impl<'a> OwnRun<'a> {
         if is_kept {
             let after = Inputs::read(project, self, needs);
             before.take_lock_files(&after);
-            LastRun::new(last.as_ref(), [before, after], &output, was_stopped).write(&record);
+            let run = LastRun::new(last.as_ref(), [before, after], &output, was_stopped);
+            store.save(&name, &interpreter, &run);
         }
         Ok(output)
     }

@@ -21,8 +21,8 @@ use snippets::bundle::tokens::without_comments;
 
 use super::program::{self, Drawn};
 use crate::cache::Cache;
+use crate::index::originals;
 use crate::index::sources::{Key, SourceMap};
-use crate::index::{code_hash, originals};
 
 /// The file of the recordings, from the root of the notebook.
 pub const FILE: &str = "code/tools/pages/runs.json";
@@ -114,10 +114,10 @@ impl<'a> Recordings<'a> {
         for file in self.sources(run, code)? {
             all += hashes.entry(file).or_insert_with_key(|file| {
                 let text = shell::read_text(self.project.root().join(file)).unwrap_or_default();
-                code_hash::of_bytes(without_comments(&text))
+                stamp::of_bytes(without_comments(&text))
             });
         }
-        Ok(code_hash::of_bytes(all))
+        Ok(stamp::of_bytes(all))
     }
 }
 

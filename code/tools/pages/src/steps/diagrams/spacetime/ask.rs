@@ -1,7 +1,7 @@
 //! The setting `ask:`, which lets the reader type the timestamps into the picture.
 //!
 //! The page gets a second picture, with room for a field at each event, and the causes of each event. From these,
-//! `src/review/timestamps.js` computes the timestamps, so the page never contains them.
+//! `code/web/review/timestamps.js` computes the timestamps, so the page never contains them.
 
 use figures::drawing::escape;
 use figures::layout::measure::{Direction, Point};

@@ -3,14 +3,12 @@
 //! The cache of the pages keeps nothing whose inputs change while it is made. But a program may write a file in every run, and a
 //! server builds again after each write, so it would never rest.
 
-use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
+use ::cache::{Contents, kept};
 use front::project::{Project, is_folder_of_a_tool};
-use serde_json::{Value, json};
 use walkdir::{DirEntry, WalkDir};
-use xxhash_rust::xxh64::xxh64;
 
 use super::{Output, OwnRun};
 use crate::index::exercises::{Needs, Task, is_source};
@@ -20,7 +18,11 @@ const LARGEST: u64 = 4 << 20;
 
 /// The state of each file that a program may read.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Inputs(BTreeMap<String, String>);
+pub(super) struct Inputs {
+    files: Contents,
+}
+
+kept!(Inputs { files });
 
 impl Inputs {
     /// Reads the program's folder, and the files elsewhere that it `needs`. An edit of the run's page does not count.
@@ -28,7 +30,7 @@ impl Inputs {
         if run.task == Task::Grade {
             // Notes and the grader's reports do not count. The compiled grader for Python changes whenever either grader does.
             let grader = project.code().join("python").join(starters::MODULE);
-            return Self::of(project, needs.files().cloned().chain([grader]));
+            return Self::of(needs.files().cloned().chain([grader]));
         }
         let others = [project.root().join(run.page), project.target()];
         let counts = |entry: &DirEntry| {
@@ -38,30 +40,33 @@ impl Inputs {
         };
         let all = WalkDir::new(run.program.folder()).min_depth(1).follow_links(true);
         let in_folder = all.into_iter().filter_entry(counts).flatten().map(DirEntry::into_path);
-        Self::of(project, in_folder.chain(needs.files().cloned()))
+        Self::of(in_folder.chain(needs.files().cloned()))
     }
 
-    fn of(project: &Project, files: impl Iterator<Item = PathBuf>) -> Self {
-        Self(files.filter_map(|file| Some((project.name_of(&file), state_of(&file)?))).collect())
+    fn of(paths: impl Iterator<Item = PathBuf>) -> Self {
+        let mut files = Contents::default();
+        for path in paths {
+            match fs::metadata(&path) {
+                Ok(file) if file.len() > LARGEST => {
+                    let state = format!("{} {:?}", file.len(), file.modified().ok());
+                    files.0.insert(path.display().to_string(), Some(state));
+                }
+                Ok(file) if file.is_file() => files.add(&path),
+                _ => {}
+            }
+        }
+        Self { files }
     }
 
     /// Adopts the lock files that Cargo has written since, which are no change by the owner or by the program.
     pub(super) fn take_lock_files(&mut self, later: &Self) {
-        let locks = later.0.iter().filter(|(name, _)| name.ends_with("/Cargo.lock"));
-        self.0.extend(locks.map(|(name, state)| (name.clone(), state.clone())));
+        let locks = later.files.0.iter().filter(|(name, _)| name.ends_with("Cargo.lock"));
+        self.files.0.extend(locks.map(|(name, state)| (name.clone(), state.clone())));
     }
 
-    fn of_sources(&self) -> impl Iterator<Item = (&String, &String)> {
-        self.0.iter().filter(|(name, _)| is_source(name.as_ref()))
+    fn of_sources(&self) -> impl Iterator<Item = (&String, &Option<String>)> {
+        self.files.0.iter().filter(|(name, _)| is_source(name.as_ref()))
     }
-}
-
-fn state_of(file: &Path) -> Option<String> {
-    let metadata = fs::metadata(file).ok().filter(fs::Metadata::is_file)?;
-    if metadata.len() > LARGEST {
-        return Some(format!("{} {:?}", metadata.len(), metadata.modified().ok()?));
-    }
-    Some(xxh64(&fs::read(file).ok()?, 0).to_string())
 }
 
 /// A run of a program.
@@ -73,6 +78,8 @@ pub(super) struct LastRun {
     /// Its output, if that may be shown again.
     output: Option<Output>,
 }
+
+kept!(LastRun { inputs, has_written, output });
 
 impl LastRun {
     /// Describes a run, given the `previous` one and the files before and after it.
@@ -96,24 +103,5 @@ impl LastRun {
 
     pub(super) fn output_for(&self, inputs: &Inputs) -> Option<Output> {
         self.output.clone().filter(|_| self.inputs == *inputs)
-    }
-
-    pub(super) fn read(file: &Path) -> Option<Self> {
-        let mut record: Value = serde_json::from_slice(&fs::read(file).ok()?).ok()?;
-        let output: Option<(bool, String)> =
-            serde_json::from_value(record["output"].take()).ok()?;
-        Some(Self {
-            inputs: Inputs(serde_json::from_value(record["inputs"].take()).ok()?),
-            has_written: record["has_written"] == true,
-            output: output.map(|(has_passed, text)| Output { has_passed, text }),
-        })
-    }
-
-    pub(super) fn write(&self, file: &Path) {
-        let output = self.output.as_ref().map(|output| (output.has_passed, &output.text));
-        let record =
-            json!({ "inputs": self.inputs.0, "has_written": self.has_written, "output": output });
-        // A run that cannot be recorded is repeated.
-        let _ = front::files::replace(file, record.to_string());
     }
 }

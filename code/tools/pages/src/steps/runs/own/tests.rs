@@ -102,9 +102,8 @@ fn a_script_has_limits() {
             .built("main.py")
             .contains("fails: EOFError: it asks for more input")
     );
-    if cfg!(target_os = "linux") {
-        assert!(Exercise::new("bytes(3 << 30)").built("main.py").contains("fails: MemoryError"));
-    }
+    let greedy = Exercise::new("import time\nkept = b'x' * (3 << 30)\ntime.sleep(30)");
+    assert!(greedy.built("main.py").contains("fails: it was stopped after using 2 GB of memory"));
 }
 
 #[test]

@@ -1,0 +1,83 @@
+//! The limits of Linux and macOS.
+
+use std::os::unix::process::ExitStatusExt as _;
+use std::process::ExitStatus;
+use std::time::Duration;
+
+use rustix::process::{Pid, Resource, Rlimit, Signal, getrlimit, kill_process_group, setrlimit};
+use rustix::time::{ClockId, clock_gettime};
+
+pub(crate) fn limit_memory(bytes: u64) {
+    limit(Resource::Data, bytes);
+    limit(Resource::Core, 0);
+}
+
+pub(crate) fn limit_children(largest_file: u64) {
+    limit(Resource::Fsize, largest_file);
+    #[cfg(target_os = "linux")]
+    {
+        /// Only a bound for a program that starts threads faster than they are counted. The system
+        /// counts all threads of the user, and does not limit root.
+        const NEW_THREADS: u64 = 1024;
+        if let Some(threads) = threads_on_this_machine() {
+            limit(Resource::Nproc, threads + NEW_THREADS);
+        }
+        // A child that changed its user through a set-uid program could not be killed.
+        let _ = rustix::thread::set_no_new_privs(true);
+    }
+}
+
+#[cfg(target_os = "linux")]
+fn threads_on_this_machine() -> Option<u64> {
+    let load = std::fs::read_to_string("/proc/loadavg").ok()?;
+    let (_, total) = load.split(' ').nth(3)?.split_once('/')?;
+    total.parse().ok()
+}
+
+fn limit(resource: Resource, amount: u64) {
+    let _ = setrlimit(resource, Rlimit { current: Some(amount), maximum: Some(amount) });
+}
+
+pub(crate) fn limit_time(seconds: u64, may_lower: bool) {
+    let old = getrlimit(Resource::Cpu);
+    if may_lower || old.current.is_none_or(|current| current < seconds) {
+        let _ = setrlimit(Resource::Cpu, Rlimit { current: Some(seconds), ..old });
+    }
+}
+
+pub(crate) fn used() -> Duration {
+    clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
+}
+
+pub(crate) fn computed_too_long(status: ExitStatus) -> bool {
+    status.signal() == Some(Signal::XCPU.as_raw())
+}
+
+pub(crate) fn adopt_orphans() {
+    #[cfg(target_os = "linux")]
+    let _ = rustix::process::set_child_subreaper(Some(rustix::process::getpid()));
+}
+
+pub(crate) fn kill_group(leader: u32) {
+    if let Some(group) = i32::try_from(leader).ok().and_then(Pid::from_raw) {
+        let _ = kill_process_group(group, Signal::KILL);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_processor_time_includes_other_threads() {
+        let work = Duration::from_millis(20);
+        let compute = move || while thread_time() < work {};
+        let before = used();
+        std::thread::spawn(compute).join().unwrap();
+        assert!(used() - before >= work);
+    }
+
+    fn thread_time() -> Duration {
+        clock_gettime(ClockId::ThreadCPUTime).try_into().unwrap()
+    }
+}
