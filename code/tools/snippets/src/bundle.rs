@@ -188,12 +188,9 @@ impl Bundle<'_, '_, '_> {
     /// Adds all that is public in the contract, so that an edit can use any of it.
     pub(crate) fn with_contract(mut self) -> Self {
         let tree = self.library.tree;
-        let is_wanted = |id: &Id| {
-            let item = &tree.items[*id];
-            let is_inside = Some(tree.crate_of(*id)) == tree.crate_named(CONTRACT);
-            item.kind == Kind::Module && is_inside && item.name != RANDOM
-        };
-        let modules: Vec<_> = (0..tree.items.len()).filter(is_wanted).collect();
+        let contract = tree.crate_named(CONTRACT);
+        let mut modules = self.library.graph.modules.clone();
+        modules.retain(|id| Some(tree.crate_of(*id)) == contract && tree.items[*id].name != RANDOM);
         self.named.extend(widen::to_modules(tree, modules));
         self.with_types()
     }

@@ -265,13 +265,14 @@ impl<'a> Buttons<'a> {
 /// Returns the name under which `run.js` loads a bundle, and the name and the text of its file, which may also
 /// have a `narrow` form of it.
 pub fn script_of(bundle: &str, narrow: Option<&Value>) -> (String, (String, String)) {
-    let name = sha256(format!("{bundle}{}", json!(narrow)), 16);
+    let narrow = narrow.map(Value::to_string);
+    let name = sha256([bundle, narrow.as_deref().unwrap_or("null")].concat(), 16);
     // It is a script, so that pages opened from disk can load it.
-    let stores = |field, value: &Value| {
-        format!("((window.notebook ??= {{}}).{field} ??= {{}})[\"{name}\"] = {value};\n")
+    let stores = |field, json: String| {
+        format!("((window.notebook ??= {{}}).{field} ??= {{}})[\"{name}\"] = {json};\n")
     };
-    let text =
-        stores("bundles", &json!(bundle)) + &narrow.map_or_default(|it| stores("narrow", it));
+    let text = stores("bundles", json!(bundle).to_string())
+        + &narrow.map_or_default(|json| stores("narrow", json));
     let file = (format!("{name}.js"), text);
     (name, file)
 }

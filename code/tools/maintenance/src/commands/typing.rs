@@ -1,7 +1,7 @@
 //! Runs one command as a reader's terminal would, and judges what it prints.
 
 use std::fs;
-use std::io::{self, BufRead as _};
+use std::io;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Instant;

@@ -106,7 +106,7 @@ impl Repository {
     fn build(&self) {
         let project = self.0.project();
         let site = project.root().join("book");
-        let tool = shlex::try_join([&*shell::program!("checks"), "preprocess"]).unwrap();
+        let tool = shlex::try_join([&*shell::program!("maintenance"), "preprocess"]).unwrap();
         let mut mdbook = mdbook::command(project, "mdbook".as_ref(), &site).unwrap();
         mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND", tool);
         mdbook.env("MDBOOK_OUTPUT__HTML__SEARCH", r#"{"enable": false}"#);

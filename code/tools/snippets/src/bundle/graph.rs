@@ -19,6 +19,8 @@ type Import = (Id, Vec<Id>);
 /// The items and their dependencies, which are computed when an item is first reached.
 pub(super) struct Graph<'t, 'a> {
     pub(super) tree: &'t Tree<'a>,
+    /// All modules.
+    pub(super) modules: Vec<Id>,
     needs: Vec<OnceCell<Needs<'a>>>,
     /// The public items in the signature of each item.
     pub(super) signatures: Vec<OnceCell<Vec<Id>>>,
@@ -38,14 +40,25 @@ pub(super) struct Graph<'t, 'a> {
 
 impl<'t, 'a> Graph<'t, 'a> {
     pub(super) fn new(tree: &'t Tree<'a>) -> Self {
-        let (impls, waiting, calls, readers, parts) = Default::default();
+        let (modules, impls, waiting, calls, readers, parts) = Default::default();
         let needs = tree.items.iter().map(|_| OnceCell::new()).collect();
         let traits = tree.items.iter().map(|_| OnceCell::new()).collect();
         let signatures = vec![OnceCell::new(); tree.items.len()];
-        let mut graph =
-            Graph { tree, needs, signatures, impls, waiting, calls, readers, parts, traits };
+        let mut graph = Graph {
+            tree,
+            modules,
+            needs,
+            signatures,
+            impls,
+            waiting,
+            calls,
+            readers,
+            parts,
+            traits,
+        };
         for (id, item) in tree.items.iter().enumerate() {
             match item.kind {
+                Kind::Module => graph.modules.push(id),
                 Kind::Impl => graph.add_impl(id),
                 Kind::Trait => graph.add_parts(id),
                 Kind::Call => graph.add_call(id),

@@ -200,7 +200,8 @@ impl<'a> Tree<'a> {
 
     /// Returns the crate that an item is in, or the facade.
     pub(super) fn crate_of(&self, id: Id) -> Id {
-        if id == ROOT || self.crates.contains(&id) {
+        // Only a child of the facade can be a crate, which spares most searches of the list.
+        if id == ROOT || self.items[id].home == ROOT && self.crates.contains(&id) {
             id
         } else {
             self.crate_of(self.items[id].home)

@@ -199,7 +199,7 @@ impl<'g, 't, 'a> Reach<'g, 't, 'a> {
     /// Keeps the traits whose functions may be called in a module that is kept.
     fn add_traits(&mut self) {
         let tree = self.graph.tree;
-        for module in (0..tree.items.len()).filter(|id| tree.items[*id].kind == Kind::Module) {
+        for &module in &self.graph.modules {
             if !self.kept[module] {
                 continue;
             }

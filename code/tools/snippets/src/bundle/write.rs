@@ -29,6 +29,8 @@ pub(super) struct Texts<'t, 'a> {
     tree: &'t Tree<'a>,
     /// For each item, its text without and with serde.
     texts: Vec<[OnceCell<String>; 2]>,
+    /// Each `pub use`.
+    exports: Vec<Id>,
     /// For each `use`, the modules and the other `use` lines through which its path leads.
     ways: Vec<OnceCell<Vec<Id>>>,
 }
@@ -46,7 +48,15 @@ struct Writer<'t, 'a> {
 impl<'t, 'a> Texts<'t, 'a> {
     pub(super) fn new(tree: &'t Tree<'a>) -> Self {
         let items = tree.items.len();
-        Texts { tree, texts: vec![Default::default(); items], ways: vec![OnceCell::new(); items] }
+        let is_export =
+            |id: &Id| tree.items[*id].is_public && matches!(tree.items[*id].kind, Kind::Use(_));
+        let exports = (0..items).filter(is_export).collect();
+        Texts {
+            tree,
+            texts: vec![Default::default(); items],
+            exports,
+            ways: vec![OnceCell::new(); items],
+        }
     }
 
     /// Returns the module `distsys` with the items that are kept.
@@ -67,9 +77,9 @@ impl<'t, 'a> Texts<'t, 'a> {
     /// Adds each `pub use` of a kept item, so that an edit finds the item under all its public paths.
     fn with_exports(&self, kept: &[bool]) -> Vec<bool> {
         let (tree, mut all) = (self.tree, kept.to_vec());
-        for (id, item) in tree.items.iter().enumerate() {
-            let is_export = item.is_public && kept[item.home] && matches!(item.kind, Kind::Use(_));
-            if !is_export || !tree.target(id).iter().any(|target| kept[*target]) {
+        for &id in &self.exports {
+            let item = &tree.items[id];
+            if !kept[item.home] || !tree.target(id).iter().any(|target| kept[*target]) {
                 continue;
             }
             let ways = self.ways[id].get_or_init(|| {
