@@ -10,7 +10,7 @@
  * @property {(event: "change", listener: () => void) => void} on
  */
 
-// mdBook creates the editors at the end of the page, unless tools/book/src/editor.js does so later.
+// mdBook creates the editors at the end of the page, unless tools/site/src/editor.js does so later.
 for (const event of ["DOMContentLoaded", "notebook-editors"]) document.addEventListener(event, () => {
     const page = /** @type {Window & { editors?: SnippetEditor[], keepsEdits?: boolean }} */ (window);
     // print.html has this script many times.
