@@ -100,6 +100,16 @@ impl<N: Real> Host<N> {
         }
     }
 
+    /// Handles the first event of a process: the start, or after earlier `starts` the recovery.
+    pub(crate) fn begin(
+        &mut self,
+        now: Time,
+        starts: u64,
+        stable: N::Stable,
+    ) -> Result<(), Endless> {
+        if starts == 0 { self.start() } else { self.recover(now, stable) }
+    }
+
     /// Returns the state of the node.
     pub fn state(&self) -> &N {
         &self.state

@@ -1,13 +1,15 @@
 //! Whose a store is, and how far it has come.
 //!
-//! Each start of a node is an entry in its store, which names the node and its cluster. A store may also have empty
+//! Each start of a node is an entry in its store, which names the node, its cluster and its program. A store may also have empty
 //! entries for starts, and then gets its name at the next one.
 
+use crate::clock::Clock;
 use crate::disk::Found;
 use crate::wire::encode;
 use contract::layer::NodeId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::{env, fs};
 
 /// The first byte of a start's entry. No entry with changes has it, because those begin with their number.
 const START: u8 = 0;
@@ -26,17 +28,34 @@ pub(crate) struct Start {
     pub(crate) began: Option<u64>,
     /// The time of day in nanoseconds, by which this start differs from any other.
     pub(crate) at: u64,
+    /// The checksum of the program. It follows the version, because the starts of versions 1 and 2 have none.
+    #[serde(skip)]
+    pub(crate) program: Option<[u8; 4]>,
 }
 
 impl Start {
+    /// Describes a start of this program.
+    pub(crate) fn now(
+        node: NodeId,
+        kind: String,
+        began: Option<u64>,
+        clock: Clock,
+    ) -> Result<Self, String> {
+        let program = env::current_exe().and_then(fs::read);
+        let program = program.map_err(|error| format!("cannot read this program: {error}"))?;
+        let program = Some(crc32fast::hash(&program).to_le_bytes());
+        Ok(Start { node, kind, began, at: clock.began + clock.now(), program })
+    }
+
     pub(crate) fn entry(&self) -> Result<Vec<u8>, String> {
-        encode(&(START, self, FORMAT))
+        encode(&(START, self, FORMAT, self.program.unwrap_or_default()))
     }
 
     /// Reads an entry, without its first byte.
     fn read(bytes: &[u8]) -> Result<Self, String> {
         match postcard::take_from_bytes(bytes) {
-            Ok((start, [] | [2..=FORMAT])) => Ok(start),
+            Ok((start, [] | [2])) => Ok(start),
+            Ok((start, &[FORMAT, a, b, c, d])) => Ok(Start { program: Some([a, b, c, d]), ..start }),
             _ => Err("a newer version of this program has written to it. There is no way back, so start the node with that version".into()),
         }
     }

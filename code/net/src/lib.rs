@@ -35,6 +35,7 @@ pub mod maelstrom;
 mod packet_tests;
 pub mod peer;
 pub mod recorded;
+mod recovered;
 pub mod replay;
 mod roll_call;
 pub mod server;

@@ -13,8 +13,10 @@ use crate::journal::Journal;
 use crate::listener::{Arrivals, In, Inside, Listener};
 use crate::log::say;
 use crate::peer::Peer;
+use crate::recovered::{Recovered, STOPPED};
 use crate::roll_call::RollCall;
-use crate::store::Store;
+pub use crate::store::Intent;
+use crate::store::{Place, Store};
 use crate::wire::{Hello, MOST_BETWEEN_NODES, Real, decode, encode, put_frame};
 use contract::facts::FactValue;
 use contract::layer::*;
@@ -59,6 +61,8 @@ pub struct Options {
     pub addresses: Vec<SocketAddr>,
     /// Folder for its files.
     pub folder: PathBuf,
+    /// What it expects of that folder.
+    pub intent: Intent,
     /// How it writes to its disk.
     pub disk: DiskOptions,
     /// Whether it records its events.
@@ -100,11 +104,10 @@ pub fn start<N: Real>(
     let clock = Clock::new(options.began);
     let cluster = format!("{name} of {nodes}");
     let me = options.me;
-    let at = clock.began + clock.now();
-    let kept = Recovered::<N>::open(
-        options,
-        identity::Start { node: me, kind: cluster.clone(), began: options.began, at },
-    )?;
+    let place =
+        Place { folder: &options.folder, nodes, disk: options.disk, intent: options.intent };
+    let start = identity::Start::now(me, cluster.clone(), options.began, clock)?;
+    let kept = Recovered::<N>::open(&place, start)?.ok_or(STOPPED)?;
     let incarnation = kept.starts;
     let journal =
         options.record.then(|| Journal::open(&options.folder.join("events"), incarnation));
@@ -134,39 +137,9 @@ pub fn start<N: Real>(
     let mut server =
         Server { me, clock, host, store, roll_call, desk, links, own, asked, known, number: 0 };
     say(format_args!("{name}: node {me} listens on {}, start {}", options.listen, incarnation + 1));
-    server.begin(kept.stable, incarnation)?;
+    server.host.begin(clock.now(), incarnation, kept.stable).map_err(|error| error.to_string())?;
+    server.carry_out()?;
     Ok((inside, move || server.turn(&arrivals)))
-}
-
-/// Stable storage of a node when it starts.
-struct Recovered<N: Real> {
-    store: Store,
-    stable: N::Stable,
-    /// Number of earlier starts.
-    starts: u64,
-}
-
-impl<N: Real> Recovered<N> {
-    /// Reads the stable storage, and records the new start there.
-    fn open(options: &Options, start: identity::Start) -> Result<Self, String> {
-        let (mut store, entries) = Store::open(options, &start)?;
-        let (mut stable, mut starts) = (N::Stable::default(), 0);
-        for entry in entries {
-            match stores::<N>(&entry)? {
-                None => starts += 1,
-                Some(stores) => {
-                    stores.into_iter().flatten().for_each(|change| stable.apply(change));
-                }
-            }
-        }
-        if starts > 0 && N::MODEL.nodes == Nodes::CrashStop {
-            return Err("this algorithm is made for nodes that do not come back after a crash (its model is \
-                        crash-stop): the others go on without this one"
-                .to_string());
-        }
-        store.begin(start)?;
-        Ok(Recovered { store, stable, starts })
-    }
 }
 
 /// Decodes an entry on disk: the changes of each event that stored some, or nothing if the entry
@@ -237,15 +210,6 @@ struct Server<N: Real, D> {
 }
 
 impl<N: Real, D: ClientProtocol<N>> Server<N, D> {
-    fn begin(&mut self, stable: N::Stable, incarnation: u64) -> Result<(), String> {
-        let begun = match incarnation {
-            0 => self.host.start(),
-            _ => self.host.recover(self.clock.now(), stable),
-        };
-        begun.map_err(|error| error.to_string())?;
-        self.carry_out()
-    }
-
     /// Waits for an event or a timer, and handles everything that is due.
     fn turn(&mut self, arrivals: &Arrivals) -> Result<(), String> {
         let mut first = self.wait(arrivals)?;
@@ -351,7 +315,7 @@ impl<N: Real, D: ClientProtocol<N>> Server<N, D> {
     /// Writes the changes to stable storage. Once they are on disk, carries out all other effects.
     fn carry_out(&mut self) -> Result<(), String> {
         self.host.flush_journal().map_err(|error| format!("cannot record: {error}"))?;
-        self.write()?;
+        self.store.write(&std::mem::take(&mut self.host.stores))?;
         for node in self.roll_call.due(self.clock.now()) {
             self.send(node, &[])?;
         }
@@ -371,16 +335,6 @@ impl<N: Real, D: ClientProtocol<N>> Server<N, D> {
         self.desk.refused(self.host.state()).into_iter().for_each(|it| self.answer(it));
         self.links.flush();
         Ok(())
-    }
-
-    /// Writes the changes of this turn as one entry.
-    fn write(&mut self) -> Result<(), String> {
-        let changes = std::mem::take(&mut self.host.stores);
-        let stored =
-            if changes.is_empty() { Ok(()) } else { self.store.append(&encode(&changes)?) };
-        stored.and_then(|()| self.store.watermark.save()).map_err(|error| {
-            format!("cannot store on its disk: {error}; the node stops, because it can no longer keep its guarantees")
-        })
     }
 
     fn send(&mut self, to: NodeId, packet: &[u8]) -> Result<(), String> {

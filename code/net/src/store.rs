@@ -1,11 +1,12 @@
 //! The files of one node: it opens them only if they are its own and complete, and only one process has them at a time.
 
-use crate::disk::{ADVICE, Disk, Found, entries};
+use crate::disk::{ADVICE, Disk, DiskOptions, Found, entries};
 use crate::identity::{Lineage, Start};
 use crate::log::say;
-use crate::server::Options;
 use crate::watermark::{self, Watermark};
+use crate::wire::encode;
 use contract::layer::NodeId;
+use serde::Serialize;
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::Path;
@@ -13,6 +14,27 @@ use std::time::Duration;
 
 /// The attempts to lock a folder, and the pause between them. A process that has just been killed may still hold the lock.
 const LOCKING: (u32, Duration) = (20, Duration::from_millis(50));
+
+/// What the operator expects of a node's folder.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Intent {
+    /// It has no store, because the node has never run.
+    Create,
+    /// It has a store that this very program has written.
+    #[default]
+    Continue,
+    /// It has a store of another program, whose entries mean the same to this one.
+    Upgrade,
+}
+
+/// The place of a store, and the way to open it.
+pub(crate) struct Place<'a> {
+    pub(crate) folder: &'a Path,
+    /// The number of nodes in its cluster.
+    pub(crate) nodes: u32,
+    pub(crate) disk: DiskOptions,
+    pub(crate) intent: Intent,
+}
 
 /// The stable storage of a node that runs.
 pub(crate) struct Store {
@@ -25,13 +47,13 @@ pub(crate) struct Store {
 
 impl Store {
     /// Opens or creates the store for this start, and returns it with its entries.
-    pub(crate) fn open(options: &Options, start: &Start) -> Result<(Self, Vec<Vec<u8>>), String> {
-        let (me, path) = (options.me, options.folder.join("stable"));
-        let lock = lock(&options.folder)?;
-        let watermark = Watermark::open(me, options.addresses.len() as u32, &options.folder)?;
+    pub(crate) fn open(place: &Place, start: &Start) -> Result<(Self, Vec<Vec<u8>>), String> {
+        let (me, path) = (start.node, place.folder.join("stable"));
+        let lock = lock(place.folder)?;
+        let watermark = Watermark::open(me, place.nodes, place.folder)?;
         let check = |found: &Found| {
             let lineage = Lineage::of(found)?;
-            check_owner(&lineage, start, options).map_err(|whose| {
+            check_owner(&lineage, start, place).map_err(|whose| {
                 format!(
                     "{whose}. First check the command, with its --node, --dir and --peers. {}",
                     advice(me)
@@ -39,9 +61,10 @@ impl Store {
             })?;
             check_length(&lineage, &watermark, me)
                 .map_err(|lost| format!("{lost}. {}", advice(me)))?;
+            check_intent(place.intent, found, &lineage, start)?;
             Ok(lineage)
         };
-        let opened = Disk::open_if(&path, options.disk, check);
+        let opened = Disk::open_if(&path, place.disk, check);
         let (disk, found, lineage) =
             opened.map_err(|error| format!("cannot use {}: {error}", path.display()))?;
         if found.torn > 0 {
@@ -60,8 +83,16 @@ impl Store {
             .map_err(|error| format!("cannot store on its disk: {error}"))
     }
 
+    /// Writes the changes of some events as one entry. Their effects may leave the node afterwards.
+    pub(crate) fn write<C: Serialize>(&mut self, changes: &[Vec<C>]) -> Result<(), String> {
+        let stored = if changes.is_empty() { Ok(()) } else { self.append(&encode(&changes)?) };
+        stored.and_then(|()| self.watermark.save()).map_err(|error| {
+            format!("cannot store on its disk: {error}; the node stops, because it can no longer keep its guarantees")
+        })
+    }
+
     /// Writes an entry. The watermark has to be saved before the entry has any effect.
-    pub(crate) fn append(&mut self, entry: &[u8]) -> io::Result<()> {
+    fn append(&mut self, entry: &[u8]) -> io::Result<()> {
         self.disk.append(entry)?;
         self.lineage.mark.length = self.disk.end();
         self.watermark.set(self.me, self.lineage.mark);
@@ -82,6 +113,12 @@ pub(crate) fn is_in_use(folder: &Path) -> Option<bool> {
         Err(TryLockError::WouldBlock) => Some(true),
         Err(TryLockError::Error(_)) => None,
     }
+}
+
+/// Returns whether a node has ever started in this folder. A damaged store counts as well.
+pub(crate) fn exists(folder: &Path) -> bool {
+    let has_entries = |bytes: Vec<u8>| !entries(&bytes).is_ok_and(|(it, _)| it.entries.is_empty());
+    std::fs::read(folder.join("stable")).is_ok_and(has_entries)
 }
 
 /// Returns the last start that the store in this folder records.
@@ -106,17 +143,40 @@ fn lock(folder: &Path) -> Result<File, String> {
     ))
 }
 
-fn check_owner(lineage: &Lineage, start: &Start, options: &Options) -> Result<(), String> {
+fn check_owner(lineage: &Lineage, start: &Start, place: &Place) -> Result<(), String> {
     if let Some(last) = &lineage.last {
         return start.follows(last);
     }
     // A store without names is known by the watermark beside it.
-    let mut others = NodeId::all(options.addresses.len() as u32).filter(|&node| node != start.node);
+    let mut others = NodeId::all(place.nodes).filter(|&node| node != start.node);
     match others.find(|&node| {
-        options.folder.join(watermark::name(node)).metadata().is_ok_and(|it| it.len() > 0)
+        place.folder.join(watermark::name(node)).metadata().is_ok_and(|it| it.len() > 0)
     }) {
         Some(node) => Err(format!("it is in the folder of node {node}, and not of {}", start.node)),
         None => Ok(()),
+    }
+}
+
+fn check_intent(
+    intent: Intent,
+    found: &Found,
+    lineage: &Lineage,
+    start: &Start,
+) -> Result<(), String> {
+    let (me, written_by) = (start.node, lineage.last.as_ref().and_then(|last| last.program));
+    match (intent, found.entries.is_empty()) {
+        (Intent::Create, true) | (Intent::Upgrade, false) => Ok(()),
+        // A command that always has --new would protect nothing.
+        (Intent::Create, false) => Err(format!("{me} has run here before: start it without --new")),
+        (_, true) => Err(format!(
+            "there is no store. If {me} has never run in this cluster, start it once with --new. Otherwise its store is lost. {}",
+            advice(me)
+        )),
+        _ if written_by.is_none() || written_by == start.program => Ok(()),
+        _ => Err("another build of this program has written it, and this one may give the stored commands other results. \
+             If you have changed the commands, their effects or the stored types, choose a new --dir. If not, as after a \
+             change of other code or of the notebook's version, start once with --upgrade"
+            .into()),
     }
 }
 

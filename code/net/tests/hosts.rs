@@ -87,7 +87,15 @@ impl Hosts {
             let log = std::fs::File::create(own.join("log")).unwrap();
             let node = self
                 .command(host)
-                .args(["--node", name, "--listen", "0.0.0.0:7000", "--peers", &peers.join(",")])
+                .args([
+                    "--new",
+                    "--node",
+                    name,
+                    "--listen",
+                    "0.0.0.0:7000",
+                    "--peers",
+                    &peers.join(","),
+                ])
                 .arg("--dir")
                 .arg(own.join("node"))
                 .stdin(Stdio::null())

@@ -70,7 +70,10 @@ impl Machines {
     /// Starts a node, and waits until it listens or has ended.
     pub(super) fn start(&mut self, node: NodeId) {
         let log = fs::File::create(self.folder.join(format!("{node}.log"))).unwrap();
-        let process = self.command(node).stderr(log).spawn().unwrap();
+        // This operator adds `--new` whenever a store is missing, even if it was lost.
+        let is_new = !super::has_store(&self.data(node));
+        let process =
+            self.command(node).args(is_new.then_some("--new")).stderr(log).spawn().unwrap();
         let process = self.processes[node.0 as usize].insert(process);
         let address = self.addresses[node.0 as usize];
         until("it starts", || {

@@ -143,7 +143,8 @@ fn the_command_on_the_page_starts_a_node() {
     let arguments = command.split_whitespace().take_while(|word| !word.starts_with(['-', '\\']));
     let mut node = Command::new(PROGRAM.as_str());
     node.args(arguments);
-    node.current_dir(std::env::temp_dir()).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let folder = super::Folder::new("maelstrom");
+    node.env("TMPDIR", &*folder).current_dir(&*folder).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut node = node.spawn().unwrap();
     let body = json!({ "type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0"] });
     let init = json!({ "src": "c0", "dest": "n0", "body": body });
@@ -171,4 +172,30 @@ fn a_packet_before_the_init_is_skipped() {
     let (input, mut output) = (std::io::Cursor::new(lines.concat()), Vec::new());
     net::maelstrom::serve("g-set", Box::new(input), &mut output).unwrap();
     assert_eq!(serde_json::from_slice::<Value>(&output).unwrap()["body"]["type"], "init_ok");
+}
+
+#[test]
+fn raft_keeps_its_writes_when_all_nodes_are_killed() {
+    let mut driver = Driver::start(Path::new(PROGRAM.as_str()), "lin-kv", 3).unwrap();
+    let answered = |driver: &mut Driver, request: Value| {
+        let mut answers = (0..12).map(|_| driver.ask(0, request.clone()).unwrap());
+        answers.find(|answer| answer["code"] != 0).unwrap()
+    };
+    answered(&mut driver, json!({ "type": "write", "key": 1, "value": 7 }));
+    (0..3).for_each(|node| driver.restart(node).unwrap());
+    assert_eq!(answered(&mut driver, json!({ "type": "read", "key": 1 }))["value"], 7);
+}
+
+#[test]
+fn a_killed_node_repeats_no_id_and_pretends_no_empty_set() {
+    let mut ids = Driver::start(Path::new(PROGRAM.as_str()), "unique-ids", 1).unwrap();
+    let first = ids.ask(0, json!({ "type": "generate" })).unwrap();
+    ids.restart(0).unwrap();
+    let second = ids.ask(0, json!({ "type": "generate" })).unwrap();
+    assert!(second["id"].is_string() && second["id"] != first["id"], "{first} {second}");
+
+    let mut set = Driver::start(Path::new(PROGRAM.as_str()), "g-set", 1).unwrap();
+    set.ask(0, json!({ "type": "add", "element": 7 })).unwrap();
+    set.restart(0).unwrap();
+    assert_eq!(set.ask(0, json!({ "type": "read" })).unwrap()["code"], 11);
 }

@@ -34,7 +34,7 @@ use net::cluster::client::Client;
 use net::cluster::processes::{Cluster, Plan};
 use net::cluster::soak::{Report, judge};
 use net::disk::DiskOptions;
-use net::server::Options;
+use net::server::{Intent, Options};
 use std::path::Path;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
@@ -71,11 +71,16 @@ fn alone(folder: &Path) -> Options {
         listen,
         addresses: vec![listen],
         folder: folder.to_path_buf(),
+        intent: if has_store(folder) { Intent::Continue } else { Intent::Create },
         disk: DiskOptions { sync: false, room: None },
         record: false,
         datagrams: false,
         began: None,
     }
+}
+
+fn has_store(folder: &Path) -> bool {
+    folder.join("stable").metadata().is_ok_and(|file| file.len() > 0)
 }
 
 /// Copies a file, or a folder with its contents.

@@ -3,8 +3,12 @@
 use super::machines::Machines;
 use super::{Folder, cluster, copy, done, judged, pair};
 use distsys::layer::names::{A, B, C};
+use net::cluster::client::Client;
+use net::cluster::processes::{Cluster, Plan};
 use std::fs;
+use std::io::Write as _;
 use std::path::Path;
+use std::process::{Command, Stdio};
 
 fn replace(from: &Path, to: &Path) {
     let _ = fs::remove_dir_all(to);
@@ -60,9 +64,7 @@ fn on_several_machines_a_node_runs_only_on_its_own_latest_store() {
 fn a_second_process_leaves_the_folder_of_a_running_node_alone() {
     let mut machines = Machines::started("raft");
     machines.put_everywhere(1);
-    let mut second = machines.command(B).stderr(std::process::Stdio::piped()).spawn().unwrap();
-    let _parent = second.stdin.take();
-    let said = String::from_utf8(second.wait_with_output().unwrap().stderr).unwrap();
+    let said = complaints(&mut machines.command(B));
     assert!(said.contains("a node runs in"), "{said}");
     machines.kill(B);
     machines.start(B);
@@ -145,4 +147,51 @@ fn a_node_that_was_away_learns_from_the_others_which_store_is_the_right_one() {
     fs::rename(&aside, &folder).unwrap();
     machines.start(B);
     assert_eq!(machines.get(), pair("x", 2));
+}
+
+/// Returns the complaints of a node that ends by itself.
+fn complaints(command: &mut Command) -> String {
+    let mut node = command.stderr(Stdio::piped()).spawn().unwrap();
+    let _parent = node.stdin.take();
+    String::from_utf8(node.wait_with_output().unwrap().stderr).unwrap()
+}
+
+#[test]
+fn a_store_is_created_only_on_request_even_if_all_other_nodes_are_down() {
+    let mut machines = Machines::started("raft");
+    machines.put_everywhere(1);
+    [A, B, C].into_iter().for_each(|node| machines.kill(node));
+    fs::remove_dir_all(machines.data(B)).unwrap();
+    assert_says(&complaints(&mut machines.command(B)), "there is no store");
+    assert!(complaints(machines.command(A).arg("--new")).contains("start it without --new"));
+}
+
+#[test]
+fn another_program_replays_a_store_only_if_it_is_told_to() {
+    let (folder, programs) = (Folder::new("changed"), Folder::new("programs"));
+    let first = cluster("raft", 1, &folder, &[]);
+    done(&mut Client::new(first.addresses.clone(), &folder).unwrap(), "put", &pair("x", 1));
+    drop(first);
+    let changed = programs.join(format!("cluster{}", std::env::consts::EXE_SUFFIX));
+    fs::copy(shell::program!("cluster"), &changed).unwrap();
+    fs::File::options().append(true).open(&changed).unwrap().write_all(b"changed").unwrap();
+    let start = |options: &[&str]| {
+        let (algorithm, folder) = ("raft".into(), folder.to_path_buf());
+        let options: Vec<_> = options.iter().map(ToString::to_string).collect();
+        let plan = Plan { algorithm, nodes: 1, folder, options };
+        // A child of another test may have inherited the file for a moment, which keeps it from being started.
+        loop {
+            match Cluster::start(changed.clone(), plan.clone()) {
+                Err(error) if error.contains("Text file busy") => {}
+                started => return started,
+            }
+        }
+    };
+    let store = fs::read(folder.join("A/stable")).unwrap();
+    assert!(start(&[]).unwrap_err().contains("another build of this program"));
+    assert_eq!(fs::read(folder.join("A/stable")).unwrap(), store);
+    drop(start(&["--upgrade"]).unwrap());
+    let upgraded = start(&[]).unwrap();
+    let mut client = Client::new(upgraded.addresses.clone(), &folder).unwrap();
+    assert_eq!(done(&mut client, "get", &pair("x", None)), pair("x", 1));
 }

@@ -107,6 +107,7 @@ pub fn start(program: PathBuf, options: &Options) -> Result<(Cluster, PathBuf), 
         (options.record, "--record"),
         (!options.disk.sync, "--no-fsync"),
         (options.datagrams, "--udp"),
+        (options.intent == server::Intent::Upgrade, "--upgrade"),
     ];
     more.extend(flags.into_iter().filter(|(is_on, _)| *is_on).map(|(_, flag)| flag.to_string()));
     let plan = Plan {
@@ -187,6 +188,7 @@ fn node(algorithm: &Algorithm, options: &Options, one: &One) -> Result<(), Strin
         listen,
         addresses: peers,
         folder,
+        intent: options.intent,
         disk: options.disk,
         record: options.record,
         datagrams: options.datagrams,

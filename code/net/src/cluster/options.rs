@@ -3,6 +3,7 @@
 use super::algorithms::Algorithm;
 use super::commands::Commands;
 use crate::disk::DiskOptions;
+use crate::store::Intent;
 use contract::layer::NodeId;
 use lexopt::{Arg, Parser, ValueExt as _};
 use std::ffi::OsString;
@@ -19,6 +20,8 @@ pub struct Options {
     pub nodes: u32,
     /// Folder for the files of the cluster.
     pub folder: Option<PathBuf>,
+    /// What the nodes expect of their folders.
+    pub intent: Intent,
     /// What to do with the cluster.
     pub task: Task,
     /// Whether the nodes record their events.
@@ -84,6 +87,7 @@ Usage: cargo run --features real --bin cluster -- [OPTION…]
 {usage}
   --nodes N        number of nodes (3)
   --dir DATA       folder for the nodes' data and the history; a cluster that is already there continues
+  --upgrade        continue in DATA although the program has changed, because its stored data means the same
   --client         take commands for the cluster that already runs in DATA
 {load}  --record         record all events of the nodes in DATA
   --draw FILE.svg  draw such a recording; FILE.json then contains the run for the simulator
@@ -92,7 +96,9 @@ Usage: cargo run --features real --bin cluster -- [OPTION…]
 
 One node by itself, for clusters of several machines:
 
-  --node B --dir DATA --peers HOST:PORT,HOST:PORT,… [--listen HOST:PORT]
+  --node B --dir DATA --peers HOST:PORT,HOST:PORT,… [--listen HOST:PORT] [--new]
+
+  --new            create the node's store: only for its very first start
 
 Commands: {commands};
 or an operation as a line of JSON.{check}
@@ -139,6 +145,7 @@ struct Read {
     algorithm: Option<String>,
     nodes: u32,
     folder: Option<PathBuf>,
+    intent: Intent,
     task: Option<Task>,
     record: bool,
     no_sync: bool,
@@ -180,6 +187,8 @@ impl Read {
         match name.as_str() {
             "nodes" => self.nodes = value(&name, parser)?,
             "dir" => self.folder = Some(value(&name, parser)?),
+            "new" => self.intent = Intent::Create,
+            "upgrade" => self.intent = Intent::Upgrade,
             "client" => self.task = Some(Task::Client),
             "speed" => self.task = Some(Task::Speed),
             "soak" => self.task = Some(Task::Soak((value::<f64>(&name, parser)? * 60.0) as u64)),
@@ -214,6 +223,11 @@ impl Read {
         if !(1..=26).contains(&self.nodes) {
             return Err(format!("a cluster has 1 to 26 nodes, not {}", self.nodes));
         }
+        if self.intent == Intent::Create && self.me.is_none() {
+            return Err(
+                "--new is for one --node: a whole cluster creates its stores by itself".into()
+            );
+        }
         let task = match self.me {
             None => self.task.unwrap_or(Task::Prompt),
             Some(me) => {
@@ -232,8 +246,8 @@ impl Read {
             }
         };
         let disk = DiskOptions { sync: !self.no_sync, room: self.room };
-        let Read { nodes, folder, record, datagrams, .. } = self;
-        Ok(Options { algorithm, nodes, folder, task, record, disk, datagrams })
+        let Read { nodes, folder, intent, record, datagrams, .. } = self;
+        Ok(Options { algorithm, nodes, folder, intent, task, record, disk, datagrams })
     }
 }
 

@@ -100,8 +100,11 @@ impl Cluster {
         // Clients read the addresses from this file.
         let addresses = cluster.addresses.iter().map(ToString::to_string).collect::<Vec<_>>();
         fs::write(cluster.plan.folder.join("addresses"), addresses.join("\n")).map_err(cannot)?;
+        // Once any node has a store, a node without one has lost it.
+        let is_new = !cluster.nodes().any(|node| store::exists(&cluster.folder(node)));
+        let first = Vec::from_iter(is_new.then(|| "--new".to_owned()));
         for node in cluster.nodes() {
-            cluster.spawn(node, &[])?;
+            cluster.spawn(node, &first)?;
         }
         let mut spare = cluster.plan.nodes.saturating_sub(1) / 2;
         for node in cluster.nodes() {

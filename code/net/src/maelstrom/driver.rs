@@ -5,15 +5,22 @@ use super::Message;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Write as _};
-use std::path::Path;
-use std::process::{Child, ChildStdin, Command, Stdio};
-use std::sync::mpsc::{Receiver, channel};
+use std::path::{Path, PathBuf};
+use std::process::{self, Child, ChildStdin, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
+use std::{env, fs};
 
 /// Nodes as processes, and the network between them.
 #[derive(Debug)]
 pub struct Driver {
+    /// Starts the process of one node.
+    command: Command,
+    /// The nodes' temporary folder, which has their stores.
+    folder: PathBuf,
     processes: Vec<(Child, ChildStdin)>,
+    says: Sender<String>,
     said: Receiver<String>,
     last_id: u64,
     /// Number of messages between nodes.
@@ -30,31 +37,56 @@ const PATIENCE: Duration = Duration::from_secs(5);
 impl Driver {
     /// Starts this number of nodes: `program` with the name of the workload.
     pub fn start(program: &Path, workload: &str, nodes: u32) -> Result<Self, String> {
-        let (sender, said) = channel();
-        let mut processes = Vec::new();
+        static STARTED: AtomicU32 = AtomicU32::new(0);
+        let own = format!("distsys-driver-{}-{}", process::id(), STARTED.fetch_add(1, Relaxed));
+        let folder = env::temp_dir().join(own);
+        let mut command = Command::new(program);
+        command.arg(workload).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command.envs([("TMPDIR", &folder), ("TMP", &folder)]);
+        let ((says, said), (processes, cut, exchange)) = (channel(), Default::default());
+        let mut driver = Driver {
+            command,
+            folder,
+            processes,
+            says,
+            said,
+            last_id: 0,
+            between: 0,
+            cut,
+            exchange,
+        };
         for _ in 0..nodes {
-            let process = Command::new(program)
-                .arg(workload)
-                .stdin(Stdio::piped())
-                .stdout(Stdio::piped())
-                .spawn();
-            let mut process = process.map_err(|error| format!("cannot start a node: {error}"))?;
-            let (input, output) = (process.stdin.take(), process.stdout.take());
-            let (input, output) = input.zip(output).ok_or("a node has no input or output")?;
-            let sender = sender.clone();
-            std::thread::spawn(move || {
-                let lines = BufReader::new(output).lines().map_while(Result::ok);
-                lines.map_while(|line| sender.send(line).ok()).for_each(drop);
-            });
-            processes.push((process, input));
+            let process = driver.spawn()?;
+            driver.processes.push(process);
         }
-        let (cut, exchange) = (BTreeSet::new(), String::new());
-        let mut driver = Driver { processes, said, last_id: 0, between: 0, cut, exchange };
-        let names: Vec<_> = (0..nodes).map(name).collect();
-        let init =
-            |node| (node, json!({ "type": "init", "node_id": name(node), "node_ids": names }));
-        driver.ask_all((0..nodes).map(init).collect())?;
+        driver.ask_all((0..nodes).map(|node| (node, driver.init(node))).collect())?;
         Ok(driver)
+    }
+
+    /// Kills a node, and starts it again, as Maelstrom's `--nemesis kill` does.
+    pub fn restart(&mut self, node: u32) -> Result<(), String> {
+        let (process, _) = self.processes.get_mut(node as usize).ok_or("there is no such node")?;
+        process.kill().and_then(|()| process.wait()).map_err(|error| error.to_string())?;
+        self.processes[node as usize] = self.spawn()?;
+        self.ask_from(self.nodes() + 1, vec![(node, self.init(node))]).map(drop)
+    }
+
+    fn spawn(&mut self) -> Result<(Child, ChildStdin), String> {
+        let process = self.command.spawn();
+        let mut process = process.map_err(|error| format!("cannot start a node: {error}"))?;
+        let (input, output) = (process.stdin.take(), process.stdout.take());
+        let (input, output) = input.zip(output).ok_or("a node has no input or output")?;
+        let says = self.says.clone();
+        std::thread::spawn(move || {
+            let lines = BufReader::new(output).lines().map_while(Result::ok);
+            lines.map_while(|line| says.send(line).ok()).for_each(drop);
+        });
+        Ok((process, input))
+    }
+
+    fn init(&self, node: u32) -> Value {
+        let names: Vec<_> = (0..self.nodes()).map(name).collect();
+        json!({ "type": "init", "node_id": name(node), "node_ids": names })
     }
 
     /// Returns the number of nodes.
@@ -70,9 +102,14 @@ impl Driver {
     /// Sends these requests at the same time, each from a client of its own. An answer that does
     /// not arrive in time is the indefinite error 0, as in Maelstrom.
     pub fn ask_all(&mut self, requests: Vec<(u32, Value)>) -> Result<Vec<Value>, String> {
+        self.ask_from(1, requests)
+    }
+
+    /// Like [`Driver::ask_all`], with the number of the first client.
+    fn ask_from(&mut self, client: u32, requests: Vec<(u32, Value)>) -> Result<Vec<Value>, String> {
         let first = self.last_id + 1;
         let mut answers = vec![None; requests.len()];
-        for (client, (node, mut body)) in (1..).zip(requests) {
+        for (client, (node, mut body)) in (client..).zip(requests) {
             self.last_id += 1;
             body["msg_id"] = self.last_id.into();
             let message = json!({ "src": format!("c{client}"), "dest": name(node), "body": body });
@@ -126,6 +163,7 @@ impl Drop for Driver {
             let _ = process.kill();
             let _ = process.wait();
         }
+        let _ = fs::remove_dir_all(&self.folder);
     }
 }
 

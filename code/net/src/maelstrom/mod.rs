@@ -5,8 +5,8 @@
 //! JSON on standard input and output. Packets between our nodes travel in messages of the type
 //! `packet`; all others are requests of clients.
 //!
-//! These nodes have no stable storage. With `--nemesis kill`, Maelstrom starts a new process in place
-//! of a killed one, which begins like a node that has never run. The algorithms do not tolerate that.
+//! With `--nemesis kill`, Maelstrom starts a new process in place of a killed one. It recovers from the node's store,
+//! unless its algorithm is made for nodes that never come back.
 
 pub mod checks;
 mod counters;
@@ -15,12 +15,15 @@ mod kafka;
 mod lin_kv;
 mod sets;
 mod simple;
+mod storage;
 mod transactions;
 
 use crate::clock::Clock;
 use crate::cluster::project::reliable;
 use crate::host::{Host, Out, Start};
+use crate::recovered::{Recovered, STOPPED};
 use crate::server::ClientProtocol;
+use crate::store::Store;
 use crate::wire::Real;
 use algorithms::broadcast::Gossip;
 use algorithms::crdt::OperationMap;
@@ -120,6 +123,8 @@ pub fn error(code: u32, text: &str) -> String {
 
 /// Code of a definite error: the request is not supported.
 pub(crate) const NOT_SUPPORTED: u32 = 10;
+/// Code of a definite error: the node cannot serve the request now.
+const UNAVAILABLE: u32 = 11;
 /// Code of a definite error: the request is malformed.
 pub const MALFORMED: u32 = 12;
 /// Code of a definite error: the key does not exist.
@@ -132,6 +137,7 @@ pub(crate) const CONFLICT: u32 = 30;
 /// A node under Maelstrom.
 struct Node<'a, N: Real, D> {
     host: Host<N>,
+    store: Store,
     desk: D,
     clock: Clock,
     me: NodeId,
@@ -167,15 +173,41 @@ fn run<N: Real, D: ClientProtocol<N>>(
         }
     };
     let nodes = names.len() as u32;
+    let Some(Recovered { store, stable, starts }) = storage::open::<N>(&first, me, nodes, clock)?
+    else {
+        return stay_down(first, &messages, output);
+    };
     let seed = clock.began ^ u64::from(me.0) << 48;
-    // The process cannot know whether it replaces a killed one, so it is always the first incarnation.
-    let start =
-        Start { me, nodes, fresh: build(nodes), clock: clock.local(), incarnation: 0, seed };
-    let (host, desk) = (Host::new(start, None), desk(me, nodes));
-    let mut node = Node { host, desk, clock, me, names, asked: BTreeMap::new(), number: 0, output };
+    let fresh = build(nodes);
+    let start = Start { me, nodes, fresh, clock: clock.local(), incarnation: starts, seed };
+    let (host, desk, asked) = (Host::new(start, None), desk(me, nodes), BTreeMap::new());
+    // No request gets the number of one before a kill.
+    let number = starts << 32;
+    let mut node = Node { host, store, desk, clock, me, names, asked, number, output };
     node.answer(&first.src, &first.body["msg_id"], json!({ "type": "init_ok" }))?;
-    node.host.start().map_err(|error| error.to_string())?;
+    node.host.begin(clock.now(), starts, stable).map_err(|error| error.to_string())?;
     node.live(&messages)
+}
+
+/// Refuses every request. The process must not end, because Maelstrom would then abandon its test.
+fn stay_down(
+    first: Message,
+    messages: &Receiver<(Time, String)>,
+    output: &mut dyn Write,
+) -> Result<(), String> {
+    let later = messages.iter().filter_map(|(_, line)| serde_json::from_str(&line).ok());
+    for Message { src, dest, body } in [first].into_iter().chain(later) {
+        let mut answer = match body["type"].as_str() {
+            Some("packet") => continue,
+            Some("init") => json!({ "type": "init_ok" }),
+            _ => parsed(&error(UNAVAILABLE, STOPPED)),
+        };
+        answer["in_reply_to"] = body["msg_id"].clone();
+        writeln!(output, "{}", json!({ "src": dest, "dest": src, "body": answer }))
+            .and_then(|()| output.flush())
+            .map_err(|error| format!("cannot answer: {error}"))?;
+    }
+    Ok(())
 }
 
 /// Parses the message that begins a run. Returns it with the names of all nodes, and with this
@@ -252,15 +284,14 @@ impl<N: Real, D: ClientProtocol<N>> Node<'_, N, D> {
     }
 
     fn carry_out(&mut self) -> Result<(), String> {
-        // There is no disk, so writes to stable storage are discarded.
-        self.host.stores.clear();
+        self.store.write(&std::mem::take(&mut self.host.stores))?;
         while let Some(out) = self.host.out.pop_front() {
             match out {
                 Out::Send(id, packet) if id.to == self.me => {
                     // A packet to the node itself arrives at once.
                     let received = self.host.receive(0, id, packet);
                     received.map_err(|error| error.to_string())?;
-                    self.host.stores.clear();
+                    self.store.write(&std::mem::take(&mut self.host.stores))?;
                 }
                 Out::Send(id, packet) => {
                     let packet = serde_json::to_value(packet).map_err(|error| error.to_string())?;
