@@ -6,6 +6,7 @@ The student's code runs only in the workers, so it can neither skip the grading 
 import argparse
 import ast
 import os
+import site
 import sys
 from contextlib import suppress
 from pathlib import Path
@@ -92,10 +93,18 @@ class Grading:
         os._exit(2)
 
 
+def installation() -> list[str]:
+    """Returns the interpreter, and then all else that a confined grader must be able to read."""
+    import wasmtime
+
+    packages = [*site.getsitepackages(), site.getusersitepackages(), str(Path(wasmtime.__file__).parents[1])]
+    return [sys.executable, sys.base_prefix, os.path.join(sys.prefix, "pyvenv.cfg"), *packages]
+
+
 def main() -> int:
     """Returns the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--prepare", action="store_true", help="only compile the grader, so that no time limit includes that")
+    parser.add_argument("--prepare", action="store_true", help="only compile the grader, and print the files that it needs")
     parser.add_argument("--title", help="refuse solutions of any other project")
     parser.add_argument("--thorough", action="store_true")
     options = parser.parse_args()
@@ -103,6 +112,7 @@ def main() -> int:
         from distsys.runtime import instantiate
 
         instantiate(bytes)
+        sys.stdout.buffer.write("\n".join(installation()).encode())
         return 0
     # As the last entry, the student's folder cannot replace a module of the grader.
     sys.path.append(os.getcwd())

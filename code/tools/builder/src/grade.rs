@@ -34,6 +34,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
             Arg::Long("out") => class.out = Some(arguments.value()?.into()),
             Arg::Long("worksheet") => class.worksheet = Some(arguments.value()?.into()),
             Arg::Long("assignment") => class.assignment = Some(arguments.value()?.string()?),
+            Arg::Long("disposable-machine") => class.is_disposable = true,
             Arg::Long("timeout") => {
                 let seconds = arguments.value()?.parse().ok();
                 class.timeout =
@@ -65,14 +66,14 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     }
     ensure!(
         class == class::Options::default(),
-        "{} is one project, but --project, --out, --timeout, --worksheet and --assignment are for a folder of submissions",
+        "{} is one project, but --project, --out, --timeout, --worksheet, --assignment and --disposable-machine are for a folder of submissions",
         folder.display()
     );
     if is_rust {
         return in_rust(&project, &folder, watch, tests, &options);
     }
     ensure!(!tests, "--tests is for projects in Rust");
-    let python = Python::find(&project)?;
+    let python = Python::find(&project, None)?;
     repeat(&folder, watch, || Ok(python.grader(&folder).args(&options).status()?))
 }
 

@@ -9,11 +9,15 @@ use std::process::Command;
 pub(crate) struct Python {
     program: PathBuf,
     script: PathBuf,
+    /// The folder in which wasmtime keeps the compiled grader on Linux, unless it is the usual one.
+    cache: Option<PathBuf>,
+    /// The files and folders of the interpreter and of its packages.
+    installation: Vec<PathBuf>,
 }
 
 impl Python {
     /// Tries the interpreter that `PYTHON` names, or else those on the PATH.
-    pub(crate) fn find(project: &Project) -> Result<Self> {
+    pub(crate) fn find(project: &Project, cache: Option<&Path>) -> Result<Self> {
         let programs = match std::env::var_os("PYTHON").map(PathBuf::from) {
             // The grader runs in another folder.
             Some(path) if path.components().count() > 1 => vec![std::path::absolute(path)?],
@@ -22,9 +26,17 @@ impl Python {
         };
         let mut reasons = String::new();
         for program in programs {
-            let python = Python { program, script: project.code().join("python/submission.py") };
+            let script = project.code().join("python/submission.py");
+            let cache = cache.map(Path::to_owned);
+            let python = Python { program, script, cache, installation: Vec::new() };
             let said = match python.grader(project.root()).arg("--prepare").output() {
-                Ok(output) if output.status.success() => return Ok(python),
+                Ok(output) if output.status.success() => {
+                    let said = String::from_utf8_lossy(&output.stdout);
+                    let installation: Vec<_> = said.lines().map(PathBuf::from).collect();
+                    // The name on the PATH may be a script that chooses an interpreter.
+                    let program = installation.first().unwrap_or(&python.program).clone();
+                    return Ok(Python { program, installation, ..python });
+                }
                 Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
                 Err(error) => error.to_string(),
             };
@@ -40,6 +52,14 @@ impl Python {
     pub(crate) fn grader(&self, folder: &Path) -> Command {
         let mut command = Command::new(&self.program);
         command.arg(&self.script).current_dir(folder);
+        command.envs(self.cache.iter().map(|folder| ("XDG_CACHE_HOME", folder)));
         command
+    }
+
+    /// Returns the folder with the script and its library, and the files that the grader reads.
+    pub(crate) fn files(&self) -> (PathBuf, Vec<PathBuf>) {
+        let own = [self.script.clone(), self.script.with_file_name("distsys")];
+        let all = self.installation.iter().chain(&self.cache).cloned().chain(own);
+        (self.script.with_file_name(""), all.collect())
     }
 }

@@ -22,6 +22,7 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
             "Node" => (is_installed("node"), " on the PATH"),
             "Python" => (pages::steps::runs::interpreter::Python::find().is_ok(), " 3 on the PATH"),
             "curl" => (is_installed("curl"), " on the PATH"),
+            "rustup" => (is_installed("rustup"), " on the PATH"),
             "git" => (is_installed("git"), " on the PATH"),
             "the releases" => (has_releases(), " in git's history"),
             "Anki" => {
@@ -34,6 +35,7 @@ pub(super) fn obstacle(reason: &str, mode: Mode) -> Option<String> {
                 let is_met = succeeds(&python, &["-c", &format!("import {need}")]);
                 (is_met, " (install it with pip; PYTHON names the interpreter)")
             }
+            "Landlock" => (cfg!(target_os = "linux"), " (Linux)"),
             "network namespaces" => (can_make_namespaces(), " (Linux, root and iproute2)"),
             _ => (false, ""),
         };

@@ -1,11 +1,12 @@
 //! Grades a copy of one submission with the teacher's grader.
 
+use super::confinement::{Access, Confinement};
 use super::marks;
 use super::rust::Build;
 use super::settings::Settings;
 use super::source::{Language, Source};
 use crate::python::Python;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use front::project::Project;
 use process::End;
 use std::fs::{self, File};
@@ -35,6 +36,7 @@ pub(super) trait Grader {
 pub(super) struct Graders<'a> {
     project: &'a Project,
     settings: &'a Settings,
+    confinement: Confinement,
     python: Option<Python>,
     rust: Option<Build>,
 }
@@ -42,10 +44,15 @@ pub(super) struct Graders<'a> {
 impl Grader for Graders<'_> {
     fn prepare(&mut self, language: Language, cache: &Path) -> Result<()> {
         if language == Language::Python && self.python.is_none() {
-            self.python = Some(Python::find(self.project)?);
+            let python = Python::find(self.project, Some(&cache.join("python")))?;
+            let folder = tempfile::tempdir_in(cache)?;
+            let access = access_of(&python, folder.path());
+            self.try_out(python.grader(folder.path()).arg("--prepare"), &access)?;
+            self.python = Some(python);
         } else if language == Language::Rust && self.rust.is_none() {
-            let folder = cache.join("submission");
-            self.rust = Some(Build::new(self.project, self.settings.template, folder)?);
+            let build = Build::new(self.project, self.settings.template, cache.join("submission"))?;
+            self.try_out(&mut build.recompiler()?, &build.access)?;
+            self.rust = Some(build);
         }
         Ok(())
     }
@@ -69,17 +76,33 @@ impl Grader for Graders<'_> {
 }
 
 impl<'a> Graders<'a> {
-    pub(super) fn new(project: &'a Project, settings: &'a Settings) -> Self {
-        Graders { project, settings, python: None, rust: None }
+    pub(super) fn new(
+        project: &'a Project,
+        settings: &'a Settings,
+        confinement: Confinement,
+    ) -> Self {
+        Graders { project, settings, confinement, python: None, rust: None }
+    }
+
+    /// Fails if a tool does not work in confinement, which must not be blamed on a student.
+    fn try_out(&self, tool: &mut Command, access: &Access) -> Result<()> {
+        let mut running = self.confinement.start(tool.stdout(Stdio::null()), access)?;
+        ensure!(
+            matches!(running.wait(|_| Ok(None::<()>))?, End::Exited(status) if status.success()),
+            "{} does not work in confinement, for the reason above. In a virtual machine that holds nothing else, add --disposable-machine",
+            tool.get_program().display()
+        );
+        Ok(())
     }
 
     fn in_python(&self, folder: &Path, report: &File) -> Result<Option<Stop>> {
-        let mut grader = self.python.as_ref().context("no grader for Python")?.grader(folder);
+        let python = self.python.as_ref().context("no grader for Python")?;
+        let mut grader = python.grader(folder);
         self.configure(grader.args(["--title", self.settings.template.title]), folder);
         // The grader creates the marks when the file calls `grade`. Until then, no watchdog looks for endless loops.
         let (marks, timeout) = (folder.join(marks::FILE), self.settings.timeout);
         let limit = || if marks.exists() { timeout } else { TIME_TO_START.max(timeout / 20) };
-        Ok(match run_within(&mut grader, report, limit)? {
+        Ok(match self.run_within(&mut grader, &access_of(python, folder), report, limit)? {
             Some(_) => None,
             None if marks.exists() => Some(TIMEOUT),
             None => Some("stopped at the time limit, before the file reached `grade`"),
@@ -89,35 +112,45 @@ impl<'a> Graders<'a> {
     fn in_rust(&self, source: &Source, folder: &Path, report: &File) -> Result<Option<Stop>> {
         let build = self.rust.as_ref().context("no grader for Rust")?;
         let limit = || self.settings.timeout;
-        match run_within(&mut build.compiler(self.settings.template, source)?, report, limit)? {
+        let mut compiler = build.compiler(self.settings.template, source)?;
+        match self.run_within(&mut compiler, &build.access, report, limit)? {
             Some(status) if status.success() => {}
             Some(_) => return Ok(Some("the code does not compile")),
             None => return Ok(Some(TIMEOUT)),
         }
         let mut grader = build.grader(folder);
         self.configure(&mut grader, folder);
-        Ok(run_within(&mut grader, report, limit)?.is_none().then_some(TIMEOUT))
+        let status =
+            self.run_within(&mut grader, &build.access_of_grader(folder), report, limit)?;
+        Ok(status.is_none().then_some(TIMEOUT))
     }
 
     fn configure(&self, grader: &mut Command, folder: &Path) {
         grader.args(self.settings.thorough.then_some("--thorough"));
         grader.env("NOTEBOOK_MARKS", folder.join(marks::FILE));
     }
+
+    /// Runs a program with its output in the report, and a limit on its processor time. Returns `None` if it had to be stopped.
+    fn run_within(
+        &self,
+        command: &mut Command,
+        access: &Access,
+        report: &File,
+        limit: impl Fn() -> Duration,
+    ) -> Result<Option<ExitStatus>> {
+        command.stdin(Stdio::null()).stdout(report.try_clone()?).stderr(report.try_clone()?);
+        let end = self.confinement.start(command, access)?.wait(|usage| {
+            let limit = limit();
+            Ok((usage.computed > limit || usage.asleep > limit.max(PATIENCE)).then_some(()))
+        })?;
+        Ok(match end {
+            End::Exited(status) => Some(status),
+            End::Stopped(()) => None,
+        })
+    }
 }
 
-/// Runs a program with its output in the report, and a limit on its processor time. Returns `None` if it had to be stopped.
-fn run_within(
-    command: &mut Command,
-    report: &File,
-    limit: impl Fn() -> Duration,
-) -> Result<Option<ExitStatus>> {
-    command.stdin(Stdio::null()).stdout(report.try_clone()?).stderr(report.try_clone()?);
-    let end = process::run(command, |usage| {
-        let limit = limit();
-        Ok((usage.computed > limit || usage.asleep > limit.max(PATIENCE)).then_some(()))
-    })?;
-    Ok(match end {
-        End::Exited(status) => Some(status),
-        End::Stopped(()) => None,
-    })
+fn access_of(python: &Python, folder: &Path) -> Access {
+    let (library, reads) = python.files();
+    Access { reads, lists: vec![library], writes: vec![folder.to_owned()], sets_attributes: false }
 }

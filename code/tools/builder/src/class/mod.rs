@@ -12,6 +12,7 @@ macro_rules! pattern {
 
 mod choice;
 mod code;
+mod confinement;
 mod download;
 mod duplicates;
 mod fingerprint;
@@ -34,6 +35,7 @@ mod worksheet;
 
 use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
+use confinement::Confinement;
 use front::project::Project;
 use graders::Graders;
 use grading::Grading;
@@ -55,6 +57,8 @@ pub(crate) struct Options {
     pub(crate) timeout: Option<NonZeroU32>,
     pub(crate) worksheet: Option<PathBuf>,
     pub(crate) assignment: Option<String>,
+    /// Whether the teacher has said that the code may run unconfined.
+    pub(crate) is_disposable: bool,
 }
 
 /// Grades every submission in a folder or a zip file. Fails only if the class cannot be graded at all.
@@ -72,16 +76,14 @@ pub(crate) fn run(project: &Project, path: &Path, options: &Options, thorough: b
     let template = options.template.map_or_else(|| usual_template(project, &class), Ok)?;
     let handouts = Handouts::of(project, template)?;
     let settings = &Settings::new(&project.code(), template, thorough, options.timeout);
+    let confinement = Confinement::choose(options.is_disposable)?;
     let output = Output::open(&path, options.out.as_deref())?;
     if let Some(worksheet) = &worksheet {
         print!("{}", worksheet.announcement(&class));
     }
-    println!(
-        "{}: grading the submissions, {} in all. Their code runs without a sandbox.",
-        template.title,
-        class.submissions.len()
-    );
-    let mut grading = Grading { settings, grader: &mut Graders::new(project, settings), output };
+    println!("{}: grading the submissions, {} in all.", template.title, class.submissions.len());
+    let grader = &mut Graders::new(project, settings, confinement);
+    let mut grading = Grading { settings, grader, output };
     let graded = grading.run(&class, &handouts);
     let outcomes = graded.with_context(|| {
         format!("the results in {} are incomplete", grading.output.folder.display())

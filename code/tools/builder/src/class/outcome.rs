@@ -23,6 +23,9 @@ impl Outcome<'_> {
             Err("uses the notebook's own algorithm")
         } else if grade.result == UNDECIDED {
             Err("some steps are undecided")
+        } else if grade.result != "passed" && self.choice.leaves_out_code() {
+            // The other file may be the one that the student meant.
+            Err(LEFT_OUT)
         } else {
             Ok(passed)
         }

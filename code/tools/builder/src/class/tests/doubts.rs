@@ -29,7 +29,7 @@ fn a_doubtful_row_says_why_and_is_counted_once() {
         (plain, "", ",not graded,,5,", "not graded"),
         (plain, "ppppu", ",undecided,4,", "undecided"),
         (with_old, "ppppp", "left out old.py", "left out"),
-        (with_old, "fffff", "(not used); one slip", "one slip"),
+        (with_old, "fffff", "(not used); one slip", "left out"),
         (&[("lib.rs", b"pub use distsys::link::Fifo;")], "ppppp", "own Fifo", "own algorithm"),
     ] {
         let (table, closing) = shown(files, steps);
