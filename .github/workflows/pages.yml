@@ -37,6 +37,10 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          # A card of the Anki deck has the date of its last commit. Old files are fetched only if they are needed.
+          fetch-depth: 0
+          filter: blob:none
       - run: rustup toolchain install stable --profile minimal
       - run: rustup default stable
       - uses: actions/cache@v5
@@ -62,7 +66,7 @@ jobs:
           DISTSYS_SOLUTIONS: ${{ vars.DISTSYS_SOLUTIONS }}
           DISTSYS_SEED: ${{ vars.DISTSYS_SEED }}
           # With `none`, the notebook is published without Python in the page.
-          DISTSYS_PYODIDE: ${{ vars.DISTSYS_PYODIDE || 'required' }}
+          DISTSYS_PYODIDE: ${{ vars.DISTSYS_PYODIDE }}
       # The API documentation, which has no sources if solutions are hidden.
       - run: cargo book doc
       - uses: actions/upload-pages-artifact@v5

@@ -3,6 +3,7 @@
 pub(crate) mod archive;
 mod attachments;
 mod collection;
+mod commits;
 mod sqlite;
 mod times;
 
@@ -22,6 +23,7 @@ use site::book_toml;
 use crate::tree::{Node, parse, write};
 use attachments::Media;
 use collection::Note;
+use commits::Commits;
 use times::{Record, Times};
 
 /// Name of the note type in Anki, which stays when the book is renamed, and of the deck of a book without a title.
@@ -42,7 +44,12 @@ pub fn write_to(project: &Project, file: &Path) -> Result<(usize, usize)> {
     let chapters: Vec<_> = course.chapters.iter().map(|it| (it.number, &*it.title)).collect();
     let title = book_toml::title(project)?.map_or(NAME.to_owned(), |it| it.replace("::", ":"));
     let collection = collection::collection(&title, &chapters, &notes, time_of_type(&mut times))?;
-    times.remember();
+    if times.undated > 0 {
+        eprintln!(
+            "note: {} of the cards have no date, so Anki may keep an older version. Commit them, or type `cargo book bless --own`",
+            times.undated
+        );
+    }
     let names: BTreeMap<_, _> =
         pictures.keys().enumerate().map(|(i, name)| (i.to_string(), name)).collect();
     let mut files = vec![
@@ -79,7 +86,7 @@ fn new_record(project: &Project) -> Result<Option<Record>> {
 fn times(project: &Project) -> Result<Times> {
     let mut settings = book_toml::settings(project)?;
     settings.hides_solutions = false;
-    let mut times = Times::read(project);
+    let mut times = Times::for_record(project);
     notes(project, &Course::read(project).map_err(Error::msg)?, &settings, &mut times)?;
     time_of_type(&mut times);
     Ok(times)
@@ -87,7 +94,7 @@ fn times(project: &Project) -> Result<Times> {
 
 /// Returns when the note type last changed: its fields, templates and styles.
 fn time_of_type(times: &mut Times) -> i64 {
-    times.of("note-type", &collection::model(NAME, 0).to_string())
+    times.of("note-type", &collection::model(NAME, 0).to_string(), || None)
 }
 
 /// Returns the cards as notes, with their pictures.
@@ -98,7 +105,10 @@ fn notes(
     times: &mut Times,
 ) -> Result<(Vec<Note>, Media)> {
     let (mut notes, mut all) = (Vec::new(), Media::new());
-    for mut card in cards::of(&Outline::kept(project, !settings.hides_solutions)?)? {
+    let outline = Outline::kept(project, !settings.hides_solutions)?;
+    let mut commits = Commits::of(project.src());
+    for (mut card, (page, lines)) in cards::of(&outline)?.into_iter().zip(cards::sources(&outline))
+    {
         let mut pictures = Pictures::new();
         let mut show = |paths: &[String]| -> Result<String> {
             // A word such as R2D2 looks like the name of a run.
@@ -115,7 +125,8 @@ fn notes(
         // Neither counts as a change of this card.
         let Note { tags, fields, .. } = note_at(Some(""));
         let drawn: Vec<_> = pictures.values().map(|picture| picture.replace(LOOKS, "")).collect();
-        let changed = times.of(&card.id, &[tags, fields.join("\n"), drawn.concat()].join("\n"));
+        let content = [tags, fields.join("\n"), drawn.concat()].join("\n");
+        let changed = times.of(&card.id, &content, || commits.latest(&page, lines));
         notes.push(Note { changed, ..note_at(settings.address.as_deref()) });
         all.extend(pictures.into_iter().map(|(name, picture)| (name, picture.into_bytes())));
     }

@@ -26,6 +26,8 @@ pub(crate) struct Question<'a> {
     pub(crate) answer: &'a str,
     /// Whether a class says that neither edition of the course teaches it.
     pub(crate) is_beyond: bool,
+    /// Its first and last line in the file of the page that contains it.
+    pub(crate) lines: (usize, usize),
 }
 
 /// A question as it is written.
@@ -37,6 +39,7 @@ struct Written {
     /// Markdown.
     answer: String,
     is_beyond: bool,
+    lines: (usize, usize),
 }
 
 /// The questions that a page contains.
@@ -47,7 +50,7 @@ pub(crate) struct OnPage {
     on_exercises: Vec<(Written, Problem)>,
 }
 
-kept!(Written { anchor, question, answer, is_beyond });
+kept!(Written { anchor, question, answer, is_beyond, lines });
 kept!(OnPage { questions, on_exercises });
 
 impl OnPage {
@@ -59,7 +62,9 @@ impl OnPage {
         let mut written = |fold: &Fold<'_>| {
             let report = |what| unreadable.push((fold.element.open.start, what));
             let (question, answer) = questions::read(page, fold).map_err(report).ok()?;
+            let (bytes, line) = (fold.element.outer()?, |at| page.origin(at).line_of_page);
             Some(Written {
+                lines: (line(bytes.start), line(bytes.end - 1)),
                 anchor: fold.element.tag.attribute("id").map(str::to_owned),
                 is_beyond: ["beyond", "beyond-course"]
                     .iter()
@@ -136,7 +141,7 @@ impl<'a> Questions<'a> {
 
 impl Written {
     fn on<'a>(&'a self, section: &'a Section, page: &'a str) -> Question<'a> {
-        let Self { anchor, question, answer, is_beyond } = self;
+        let Self { anchor, question, answer, is_beyond, lines } = self;
         Question {
             section,
             exercise: None,
@@ -144,6 +149,7 @@ impl Written {
             from: page,
             anchor: anchor.as_deref(),
             is_beyond: *is_beyond,
+            lines: *lines,
             question,
             answer,
         }

@@ -12,6 +12,7 @@ mod own;
 mod place;
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use anyhow::Result;
 use front::course::{Course, Section};
@@ -97,6 +98,12 @@ pub fn of(outline: &Outline<'_>) -> Result<Vec<Card>> {
         )?);
     }
     Ok(cards)
+}
+
+/// Returns where each card of [`of`] is written: the page below `src/`, and the lines of its file.
+pub fn sources(outline: &Outline<'_>) -> Vec<(String, RangeInclusive<usize>)> {
+    let source = |it: &Question<'_>| (it.from.to_owned(), it.lines.0..=it.lines.1);
+    outline.questions().all.iter().map(source).collect()
 }
 
 /// Returns the cards of questions that one page contains and one page explains. `lab` is the first of their section.

@@ -189,6 +189,35 @@ fn only_a_changed_card_gets_a_new_time_at_any_address() {
 }
 
 #[test]
+#[ignore = "needs git"]
+fn an_unrecorded_card_has_the_time_of_the_commit_that_changed_it() {
+    let notebook = notebook("A tree.", "");
+    let project = notebook.project();
+    let git = |words: &str| {
+        let mut git = std::process::Command::new("git");
+        git.current_dir(project.root()).env_remove("GIT_DIR");
+        git.args(["-c", "user.name=A", "-c", "user.email=a@example.org"]).args(words.split(' '));
+        shell::output_of(&mut git).unwrap();
+    };
+    let times = || {
+        let (course, settings) =
+            (Course::read(project).unwrap(), book_toml::settings(project).unwrap());
+        let (notes, _) = notes(project, &course, &settings, &mut Times::read(project)).unwrap();
+        notes.iter().map(|note| note.changed).collect::<Vec<_>>()
+    };
+    git("init");
+    git("add src");
+    git("commit -m first --date=@1000000000");
+    assert_eq!(times(), [1_000_000_000; 2]);
+    let page = project.src().join("ch01-introduction/1.1-about-distributed-systems.md");
+    fs::write(&page, fs::read_to_string(&page).unwrap().replace("A tree.", "Every\ntree."))
+        .unwrap();
+    assert_eq!(times(), [1, 1_000_000_000]);
+    git("commit -am second --date=@1100000000");
+    assert_eq!(times(), [1_100_000_000, 1_000_000_000]);
+}
+
+#[test]
 #[ignore = "needs Anki"]
 fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let record = old_record("A tree.");

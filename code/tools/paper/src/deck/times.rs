@@ -1,13 +1,13 @@
 //! The time at which each card last changed.
 //!
 //! Anki replaces a note, with all that its learner has added, if the imported one has a later time. So a card must keep
-//! its time for as long as it keeps its content. Neither files nor Git have that time: a checkout or an archive dates all
-//! files anew, and a page holds many cards. `cargo book bless` therefore records it, with a hash of the content. A card
-//! that differs from the record gets the time of the first deck with this content on this machine.
+//! its time for as long as it keeps its content. `cargo book bless` records that time, with a hash of the content. A card
+//! that differs from the record has the time of its last commit. Without one, it is only a second later than its record,
+//! so that it replaces no learner's edit. The time of a build never counts.
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use anyhow::{Context as _, Result};
@@ -19,54 +19,61 @@ const RECORD: &str = "code/tools/paper/card-times.txt";
 /// An owner's record: their cards, and those of the course that differ in their notebook. Release af0492c4 stored these
 /// in [`RECORD`], where they are still found.
 const OWN_RECORD: &str = "own/card-times.txt";
-/// The times of the cards that differ from both records.
-const UNRECORDED: &str = "code/target/card-times.txt";
 
 /// The time in seconds and the hash of each card, by its id.
 type Entries = BTreeMap<String, (i64, String)>;
 
 /// The known times of a notebook's cards.
 pub(super) struct Times {
-    root: PathBuf,
     recorded: Entries,
     own: Entries,
     latest: Entries,
-    now: i64,
+    /// The present time, if the times are for a record and not for a deck.
+    recording_at: Option<i64>,
+    /// The number of cards that are neither recorded nor committed.
+    pub(super) undated: usize,
 }
 
 impl Times {
     pub(super) fn read(project: &Project) -> Self {
-        let root = project.root().to_owned();
+        let root = project.root();
         let recorded = entries(&root.join(RECORD));
         let own = entries(&root.join(OWN_RECORD));
-        let mut latest = entries(&root.join(UNRECORDED));
+        let mut latest = Entries::new();
         for (id, entry) in recorded.iter().chain(&own) {
             if latest.get(id).is_none_or(|known| known.0 <= entry.0) {
                 latest.insert(id.clone(), entry.clone());
             }
         }
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
-        Times { root, recorded, own, latest, now: i64::try_from(now).unwrap_or_default() }
+        Times { recorded, own, latest, recording_at: None, undated: 0 }
     }
 
-    /// Returns the time since which the card has had this content.
-    pub(super) fn of(&mut self, id: &str, content: &str) -> i64 {
+    /// Like [`Times::read`], for a new record, in which a change that is not committed has the present time.
+    pub(super) fn for_record(project: &Project) -> Self {
+        let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_secs());
+        Times { recording_at: i64::try_from(now).ok(), ..Self::read(project) }
+    }
+
+    /// Returns the time since which the card has had this content. `committed` returns the time of its last commit.
+    pub(super) fn of(
+        &mut self,
+        id: &str,
+        content: &str,
+        committed: impl FnOnce() -> Option<i64>,
+    ) -> i64 {
         let hash = stamp::sha256(content.replace('\r', ""), 12);
         let entry = self.latest.entry(id.to_owned()).or_default();
         if entry.1 != hash {
-            // Later than the old content, even if the clock was set back.
-            *entry = (self.now.max(entry.0.saturating_add(1)), hash);
+            let time = match (committed(), self.recording_at) {
+                // The card may have changed in a way that its lines do not show, such as its picture.
+                (Some(commit), Some(_)) => Some(commit + 1),
+                (commit, now) => commit.or(now),
+            };
+            self.undated += usize::from(time.is_none());
+            // Later than the old content, even if a clock was set back.
+            *entry = (time.unwrap_or(0).max(entry.0.saturating_add(1)), hash);
         }
         entry.0
-    }
-
-    /// Keeps the times that the record lacks for the next deck. If that fails, these cards only count as changed again.
-    pub(super) fn remember(mut self) {
-        self.latest.retain(|id, entry| self.recorded.get(id) != Some(entry));
-        self.latest.retain(|id, entry| self.own.get(id) != Some(entry));
-        if !self.latest.is_empty() {
-            let _ = write(&self.root.join(UNRECORDED), &self.latest);
-        }
     }
 
     /// Returns the course's record as it should be, if it is out of date.
@@ -126,22 +133,17 @@ mod tests {
     use notes::fixture::Fixture;
 
     #[test]
-    fn a_time_moves_forward_with_every_change_and_only_then() {
+    fn a_time_comes_from_the_record_or_the_commit() {
         let notebook = Fixture::new(&[(RECORD, "")]);
-        let at = |now| Times { now, ..Times::read(notebook.project()) };
-        let deck = |now, content| {
-            let mut times = at(now);
-            let time = times.of("own/a card", content);
-            times.remember();
-            time
-        };
-        assert_eq!([deck(10, "a\nb"), deck(20, "a\r\nb"), deck(30, "c")], [10, 10, 30]);
-        assert_eq!(at(40).own_record().unwrap().write(notebook.project()).unwrap(), OWN_RECORD);
-        // Another machine has the record alone.
-        fs::remove_file(notebook.project().root().join(UNRECORDED)).unwrap();
-        assert_eq!(deck(50, "c"), 30);
-        // The clock is set back, and later the edit is undone.
-        assert_eq!([deck(5, "d"), deck(60, "c"), deck(70, "c")], [31, 60, 60]);
+        let read = || Times::read(notebook.project());
+        let deck = |content, commit| read().of("own/a card", content, || commit);
+        assert_eq!([deck("a", None), deck("a", Some(10))], [1, 10]);
+        let mut times = Times { recording_at: Some(30), ..read() };
+        times.of("own/a card", "a\nb", || None);
+        assert_eq!(times.own_record().unwrap().write(notebook.project()).unwrap(), OWN_RECORD);
+        assert_eq!([deck("a\r\nb", Some(50)), deck("c", None), deck("c", Some(50))], [30, 31, 50]);
+        // A clock was set back.
+        assert_eq!(deck("c", Some(5)), 31);
     }
 
     #[test]
@@ -161,7 +163,10 @@ mod tests {
             assert_eq!(texts, [&*old, own]);
             fs::write(path(RECORD), ours).unwrap();
             let mut times = Times::read(notebook.project());
-            assert_eq!([times.of("note-type", "a"), times.of("own/week 1/why", "b")], [10, 20]);
+            assert_eq!(
+                [times.of("note-type", "a", || None), times.of("own/week 1/why", "b", || None)],
+                [10, 20]
+            );
             assert!(times.own_record().is_none());
         }
     }
