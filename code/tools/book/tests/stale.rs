@@ -293,6 +293,24 @@ fn sampled_edits_and_accidents_leave_no_stale_page() {
 }
 
 #[test]
+#[ignore = "needs mdBook and Python"]
+fn a_program_that_fails_with_another_variable_fails_the_build() {
+    let notebook = Notebook::new();
+    let nodes = r#"std::env::var("NODES").unwrap()"#;
+    for (file, name, program) in [
+        ("src/n/nodes.py", "nodes.py", "import os\nassert os.environ['NODES'] == '3'".to_owned()),
+        ("code/examples/nodes.rs", "nodes", format!("fn main() {{ assert!({nodes} == \"3\") }}")),
+    ] {
+        fs::write(notebook.path(file), program).unwrap();
+        fs::write(notebook.path("src/n/run.md"), format!("# R\n\n{{{{#run {name}}}}}\n")).unwrap();
+        notebook.build(&[("NODES", "3")].into(), "site");
+        let failed = notebook.mdbook(&[("NODES", "4")].into(), "site").output().unwrap();
+        let said = String::from_utf8_lossy(&failed.stderr);
+        assert!(!failed.status.success() && said.contains("src/n/run.md has failed"), "{said}");
+    }
+}
+
+#[test]
 #[ignore = "needs mdBook"]
 fn a_comment_in_a_list_of_the_summary_drops_no_page() {
     let notebook = Notebook::new();

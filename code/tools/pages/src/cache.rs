@@ -70,6 +70,11 @@ impl<'a> Cache<'a> {
         self.inputs.asked.borrow_mut().insert(Input::Failure);
     }
 
+    /// Says that the result which is being made comes from a program that may read environment variables.
+    pub(crate) fn depend_on_environment(&self) {
+        self.inputs.asked.borrow_mut().insert(Input::Environment);
+    }
+
     /// Says that the result depends on what is now in a folder, apart from these files or folders.
     pub(crate) fn depend_on_all_but(&self, folder: &str, others: &BTreeSet<String>) {
         let inside = format!("{folder}/");

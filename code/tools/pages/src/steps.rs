@@ -56,9 +56,10 @@ struct Prepared {
     warnings: Vec<Problem>,
     files: Vec<(String, String)>,
     used: Used,
+    has_failed_run: bool,
 }
 
-kept!(Prepared { json, warnings, files, used });
+kept!(Prepared { json, warnings, files, used, has_failed_run });
 
 /// The files that some finished pages need.
 #[derive(Default)]
@@ -67,6 +68,8 @@ pub(crate) struct Needed {
     pub(crate) made: Files,
     /// Those that are below `src/`.
     pub(crate) used: Used,
+    /// The pages that show an error in the place of a `{{#run}}`.
+    pub(crate) failed_runs: Vec<String>,
 }
 
 /// Adds the compiled graders that the pages load to their files.
@@ -194,6 +197,7 @@ impl<'a> Steps<'a> {
             .get(&format!("page {path}"), &arguments, || self.prepare(path, content, top))?;
         needed.made.extend(page.files.into_iter().map(|(name, text)| (name, text.into_bytes())));
         needed.used.add(page.used);
+        needed.failed_runs.extend(page.has_failed_run.then(|| format!("src/{path}")));
         let of_outline = self.outline.pages.get(path).into_iter().flat_map(|facts| &facts.warnings);
         Ok((page.json, of_outline.cloned().chain(page.warnings).collect()))
     }
@@ -219,7 +223,9 @@ impl<'a> Steps<'a> {
         }
         let (used, lacking) = uses::of_finished(&self.outline.reader, &page, &finished)?;
         warnings.extend(lacking);
-        Ok(Prepared { json: json!(finished.text()).to_string(), warnings, files: all.files, used })
+        let (json, has_failed_run) =
+            (json!(finished.text()).to_string(), finished.text().contains(runs::FAILED_RUN));
+        Ok(Prepared { json, warnings, files: all.files, used, has_failed_run })
     }
 
     /// Translates the author's dialect in a text that a step has made.

@@ -1,15 +1,14 @@
 //! mdBook: the reader's own program if its version fits, else the package `renderer`. The renderer contains only the
 //! part of mdBook that builds pages, and is compiled here.
 
+use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
 
-use anyhow::{Context as _, Error, Result, anyhow, bail};
+use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
 use pages::output::preprocess::{ADDS_PYODIDE, MAY_BE_ABANDONED, ONLY, PREVIEW};
 use pages::output::stage;
-use pages::steps::runs::FAILED_RUN;
 use process::End;
 
 use crate::book_toml;
@@ -48,24 +47,7 @@ pub fn find(project: &Project) -> Result<PathBuf> {
 /// Builds the public pages in `destination`.
 pub fn build(project: &Project, program: &Path, destination: &Path) -> Result<()> {
     let status = command(project, program, destination)?.status();
-    judge(status.with_context(|| cannot_start(program))?.success())?;
-    refuse_failed_runs(destination)
-}
-
-/// Fails if a page has an error in the place of a `{{#run}}`. That is no reason for mdBook to fail, because a preview must
-/// go on while its code is being written.
-fn refuse_failed_runs(site: &Path) -> Result<()> {
-    let mut files = Vec::new();
-    shell::list_files(site, &mut files);
-    for (file, ..) in files {
-        let is_page =
-            file.extension().is_some_and(|it| it == "html") && !file.ends_with("print.html");
-        if is_page && fs::read_to_string(&file).is_ok_and(|html| html.contains(FAILED_RUN)) {
-            let page = file.strip_prefix(site)?.display();
-            bail!("a {{{{#run}}}} of {page} has failed, as the warning above explains");
-        }
-    }
-    Ok(())
+    judge(status.with_context(|| cannot_start(program))?.success())
 }
 
 /// Builds the pages that the server asks for. Returns false if the build was abandoned because a newer one is due.
@@ -172,15 +154,6 @@ mod tests {
         let files = [("src/SUMMARY.md", "- [A](a.md)\n"), ("src/a.md", "# A\n")];
         let fixture = Fixture::new(&[&files[..], &[("book.toml", book_toml)]].concat());
         (fixture, find(&Project::find().unwrap()).unwrap())
-    }
-
-    #[test]
-    fn a_site_with_a_failed_run_is_refused() {
-        let site = |html: &str| {
-            refuse_failed_runs(Fixture::new(&[("site/a.html", html)]).project().root())
-        };
-        assert!(site("<p>A picture</p>").is_ok());
-        assert!(site(FAILED_RUN).unwrap_err().to_string().contains("a.html has failed"));
     }
 
     #[test]

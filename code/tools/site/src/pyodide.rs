@@ -22,8 +22,7 @@ pub fn folder(project: &Project) -> Result<PathBuf> {
     get(project, Source::of(&setting()))
 }
 
-/// Copies Pyodide into a site. If there is none, a build for which the variable is set fails, and any other only warns,
-/// so that a reader can build the notebook without a network.
+/// Copies Pyodide into a site. Fails if there is none, unless the owner has chosen to do without.
 pub fn add_to(project: &Project, site: &Path) -> Result<()> {
     add(project, &setting(), site)
 }
@@ -31,13 +30,9 @@ pub fn add_to(project: &Project, site: &Path) -> Result<()> {
 fn add(project: &Project, setting: &OsStr, site: &Path) -> Result<()> {
     let from = match Source::of(setting) {
         Source::Nowhere => return Ok(()),
-        source => get(project, source),
+        source => get(project, source)?,
     };
-    if let (Err(why), true) = (&from, setting.is_empty()) {
-        eprintln!("warning: {why}");
-        return Ok(());
-    }
-    let (from, to) = (from?, site.join(pyodide_path()));
+    let to = site.join(pyodide_path());
     let copy = |(name, ..): (&str, _, _)| fs::copy(from.join(name), to.join(name)).map(drop);
     fs::create_dir_all(&to)
         .and_then(|()| PYODIDE_FILES.into_iter().try_for_each(copy))

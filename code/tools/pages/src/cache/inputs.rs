@@ -25,6 +25,8 @@ pub(crate) enum Input {
     Named(String),
     /// The page that has an alias.
     Alias(String),
+    /// The variables that a page's program sees.
+    Environment,
     /// A failure, which may not happen again: a compiler may have been stopped.
     Failure,
 }
@@ -36,14 +38,15 @@ impl Kept for Input {
             Self::Listed(page) => (1, page),
             Self::Named(name) => (2, name),
             Self::Alias(alias) => (3, alias),
-            Self::Failure => (4, &String::new()),
+            Self::Environment => (4, &String::new()),
+            Self::Failure => (5, &String::new()),
         };
         kind.write(text);
         name.write(text);
     }
 
     fn read(text: &mut &str) -> Option<Self> {
-        let kinds = [Self::Files, Self::Listed, Self::Named, Self::Alias];
+        let kinds = [Self::Files, Self::Listed, Self::Named, Self::Alias, |_| Self::Environment];
         Some(kinds.get(usize::read(text)?)?(String::read(text)?))
     }
 }
@@ -150,6 +153,7 @@ impl<'a> Inputs<'a> {
             Input::Listed(page) => Some(self.lists(page).to_string()),
             Input::Named(name) => Some(self.named(name).join("\n")),
             Input::Alias(alias) => Some(self.aliased(alias).unwrap_or_default().to_owned()),
+            Input::Environment => Some(crate::steps::runs::environment::hash()),
             Input::Failure => None,
         };
         self.states.borrow_mut().entry(input.clone()).or_insert_with(read).clone()

@@ -42,6 +42,7 @@ use folders::Folders;
 pub use list::OwnExercise;
 pub use needs::Needs;
 pub(crate) use needs::Sources;
+pub(crate) use package::toolchain_file;
 pub use program::{Program, is_source};
 pub use run::{Run, Target, Task, split};
 pub use suites::Suites;

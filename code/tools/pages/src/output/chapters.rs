@@ -36,10 +36,11 @@ use crate::index::public::{doubts, uncommitted};
 use crate::index::small_zoo;
 use crate::steps::diagrams;
 use crate::steps::runs;
+use crate::steps::runs::environment::{self, HANDED_ON};
 
 /// The environment variable by which a chapter's test passes on its job. Its name is unlike those of the settings, which
 /// are part of a remembered pass's key.
-const JOB: &str = "CHAPTER_TEST_JOB";
+const JOB: &str = "BOOK_CHAPTER_JOB";
 
 /// The file of the added chapter.
 pub(crate) const LAST: &str = "all-pages.md";
@@ -181,13 +182,13 @@ fn for_mdbook(mut snippets: Vec<Snippet>, crates: &[String]) -> String {
 
 /// Returns a test that starts `program` as mdBook has started it, but with a job. `package` leads it to the notebook.
 fn starter(program: &Path, package: &Path, job: &str) -> String {
-    let arguments: Vec<_> = env::args().skip(1).collect();
+    let (arguments, variables) = (Vec::from_iter(env::args().skip(1)), environment::hash());
     // rustdoc names a test after its heading. In an older edition, it compiles one program for a test instead of two.
     format!(
         "\n# all checks together\n```rust,edition2021\n\
          let arguments: &[&str] = &{arguments:?};\n\
          let status = std::process::Command::new({program:?})\n\
-         .args(arguments).env({JOB:?}, {job:?}).env(\"CARGO_MANIFEST_DIR\", {package:?})\n\
+         .args(arguments).env({JOB:?}, {job:?}).env({HANDED_ON:?}, {variables:?}).env(\"CARGO_MANIFEST_DIR\", {package:?})\n\
          .status().expect(\"the notebook's preprocessor can be started\");\n\
          std::process::exit(status.code().unwrap_or(1));\n\
          ```\n"

@@ -178,7 +178,8 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     }
     dead_links::warn(&warnings, &project.target())?;
 
-    let Needed { mut made, used } = needed;
+    let Needed { mut made, used, failed_runs } = needed;
+    refusals::check_runs(config, &failed_runs)?;
     let copies = if keys[ONLY].is_null() {
         made.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
         let search = &config["output"]["html"]["search"];
@@ -288,7 +289,7 @@ fn outline_for<'a>(
 }
 
 /// Returns whether stock `mdbook serve` asks for the pages.
-fn is_served(config: &Value) -> bool {
+pub(super) fn is_served(config: &Value) -> bool {
     !config["output"]["html"]["live-reload-endpoint"].is_null()
 }
 

@@ -66,7 +66,7 @@ impl Source {
     /// Interprets a value of [`VARIABLE`].
     pub fn of(setting: &OsStr) -> Self {
         match setting.to_str() {
-            Some("" | "required") => Self::Npm,
+            Some("") => Self::Npm,
             Some("none") => Self::Nowhere,
             Some(address) if address.starts_with("http://") || address.starts_with("https://") => {
                 Self::Mirror(address.trim_end_matches('/').to_owned())

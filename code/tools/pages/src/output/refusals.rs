@@ -1,4 +1,4 @@
-//! Builds in which mdBook would publish something that no preprocessor can take away.
+//! Builds in which mdBook would publish something private or broken.
 
 use anyhow::{Result, bail};
 use front::project::Project;
@@ -6,7 +6,7 @@ use notes::document::Document;
 use notes::problem::Problem;
 use serde_json::Value;
 
-use super::preprocess::PREVIEW;
+use super::preprocess::{PREVIEW, is_served};
 use crate::index::outline::Outline;
 use crate::index::public::{Names, Publication, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
@@ -37,6 +37,15 @@ pub(super) fn check_hiding(config: &Value, withheld: &Withheld) -> Result<()> {
         );
     }
     Problem::refuse(&withheld.exposed())
+}
+
+/// Stops a build if these pages have a failed `{{#run}}`. A server goes on, because the code is still being written.
+pub(super) fn check_runs(config: &Value, failed: &[String]) -> Result<()> {
+    let is_preview = config["preprocessor"]["notebook"][PREVIEW] == true;
+    if failed.is_empty() || is_preview || is_served(config) {
+        return Ok(());
+    }
+    bail!("a {{{{#run}}}} of {} has failed, as a warning above explains", failed.join(" and "))
 }
 
 /// Stops at a private page that another preprocessor has added.

@@ -3,6 +3,7 @@
 
 mod cargo;
 pub mod dates;
+pub(crate) mod environment;
 mod grade;
 pub mod interpreter;
 mod limits;
@@ -46,7 +47,7 @@ const LOADER: &str = include_str!("runs/loader.js");
 const OPENING: &str = "<!-- run -->";
 
 /// Starts the HTML that stands in the place of a run that cannot be drawn.
-pub const FAILED_RUN: &str = "<div class=\"run run-mistake\">";
+pub(super) const FAILED_RUN: &str = "<div class=\"run run-mistake\">";
 
 kept!(Drawn { html, has_lab });
 
@@ -77,6 +78,7 @@ impl<'a> Runs<'a> {
                 let unused = derive::unused_by_run(project, run, examples::named_in(project, run));
                 cache.depend_on_all_but("code", &unused.unwrap_or_default());
                 cache.depend_on(&[".cargo"]);
+                cache.depend_on_environment();
             }
             self.has_new_dates.get_or_init(|| dates::renew(project));
             cache.depend_on(input.map(|file| project.name_of(file)).as_slice());

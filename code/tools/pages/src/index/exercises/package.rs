@@ -10,8 +10,8 @@ use super::program::{MANIFEST, is_rust};
 use super::{folder_of, joined};
 use crate::index::exercises::folders::files_below;
 
-/// The files beside a manifest that Cargo reads by itself.
-const BESIDE_MANIFEST: [&str; 2] = ["Cargo.lock", "rust-toolchain.toml"];
+/// The files by which rustup chooses a toolchain.
+const TOOLCHAIN_FILES: [&str; 2] = ["rust-toolchain", "rust-toolchain.toml"];
 
 /// A file of Rust.
 #[derive(Default)]
@@ -110,10 +110,16 @@ pub(super) fn is_library(package: &Path) -> bool {
         && !read_manifest(&package.join(MANIFEST)).contains_key("bin")
 }
 
-/// Returns the files beside a manifest that a build uses if they exist.
+/// Returns the files that a build of this manifest uses if they exist.
 pub(super) fn optional_files(manifest: &Path) -> impl Iterator<Item = PathBuf> {
-    let files = BESIDE_MANIFEST.iter().map(|name| manifest.with_file_name(name));
-    files.filter(|file| file.is_file())
+    let lock = Some(manifest.with_file_name("Cargo.lock")).filter(|file| file.is_file());
+    lock.into_iter().chain(toolchain_file(folder_of(manifest)))
+}
+
+/// Returns the nearest file that names a toolchain, in or above a package, but below the root of its notebook.
+pub(crate) fn toolchain_file(package: &Path) -> Option<PathBuf> {
+    let folders = package.ancestors().take_while(|it| !it.join("src/SUMMARY.md").exists());
+    folders.flat_map(|it| TOOLCHAIN_FILES.map(|name| it.join(name))).find(|file| file.is_file())
 }
 
 /// Returns the nearest manifest with a workspace, in or above a package.

@@ -11,6 +11,7 @@ use serde_json::Value;
 use snippets::externs::artifacts;
 
 use crate::cache;
+use crate::index::exercises::toolchain_file;
 
 /// The greatest number of lines of the compiler's messages that a page shows.
 const LINES: usize = 40;
@@ -75,6 +76,12 @@ impl<'a> Package<'a> {
 }
 
 fn cargo_for(project: &Project, manifest: &Path, subcommand: &str) -> Command {
+    if let Some(package) = manifest.parent().filter(|it| toolchain_file(it).is_some()) {
+        // Rustup reads the file only in its folder, and only if it has not chosen a toolchain for this process already.
+        let mut cargo = Command::new("cargo");
+        cargo.arg(subcommand).current_dir(package).env_remove("RUSTUP_TOOLCHAIN");
+        return cargo;
+    }
     let mut cargo = shell::cargo();
     // The configuration in the package's own folder would not reach a clone, because it is a dot-file.
     cargo.arg(subcommand).arg("--manifest-path").arg(manifest).current_dir(project.root());

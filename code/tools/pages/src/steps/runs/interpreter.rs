@@ -11,9 +11,11 @@ const VARIABLE: &str = "PYTHON";
 /// The names under which Linux, macOS and Windows install Python.
 const NAMES: [&str; 3] = ["python3", "python", "py"];
 
-/// Prints the interpreter's own path and its version. Python 2 and the placeholder of the Microsoft Store fail.
-const PROBE: &str =
-    "import sys; sys.stdout.buffer.write((sys.executable + '\\n' + sys.version).encode())";
+/// Prints the interpreter's own path, the dates of the folders from which it imports, and its version. Python 2 and the
+/// placeholder of the Microsoft Store fail.
+const PROBE: &str = "import os, sys
+dates = [os.stat(it).st_mtime_ns for it in sys.path if it.endswith('-packages') and os.path.isdir(it)]
+sys.stdout.buffer.write(f'{sys.executable}\\n{dates}\\n{sys.version}'.encode())";
 
 /// Prints where the module in its argument comes from.
 const LOCATE: &str = "import importlib.util, sys
@@ -38,6 +40,8 @@ pub struct Python {
     pub program: PathBuf,
     /// Its version, with the details of its build.
     pub version: String,
+    /// A text that changes when a package is installed, upgraded or removed.
+    pub packages: String,
 }
 
 impl Python {
@@ -64,8 +68,10 @@ impl Python {
         let mut command = Command::new(program);
         let output = command.args(["-c", PROBE]).stdin(Stdio::null()).output().ok()?;
         let said = String::from_utf8(output.stdout).ok().filter(|_| output.status.success())?;
-        let (program, version) = said.split_once('\n')?;
-        Some(Self { program: path::absolute(program).ok()?, version: version.to_owned() })
+        let (program, rest) = said.split_once('\n')?;
+        let (packages, version) = rest.split_once('\n')?;
+        let program = path::absolute(program).ok()?;
+        Some(Self { program, version: version.into(), packages: packages.into() })
     }
 
     /// Says where a module is installed, without loading it.

@@ -39,6 +39,7 @@ pub(super) fn run(command: &mut Command, setting: &Setting<'_>) -> Result<Finish
         .and_then(|()| fs::write(hooks.join("sitecustomize.py"), HOOKS))
         .and_then(|()| fs::write(&record, ""))
         .with_context(|| scratch.display().to_string())?;
+    super::environment::hide_others(command);
     // Any program may start Python, so all get these.
     let owners = env::var_os("PYTHONPATH").filter(|path| !path.is_empty());
     let path = [hooks].into_iter().chain(owners.iter().flat_map(env::split_paths));

@@ -18,7 +18,7 @@ use snippets::deadline;
 use super::interpreter::Python;
 use super::limits::{self, Setting};
 use super::output::Output;
-use super::{cargo, grade, suite};
+use super::{cargo, environment, grade, suite};
 use crate::cache::{self, Cache};
 use crate::index::exercises::{Needs, Program, Run, Target, Task};
 use crate::paths::with_slashes;
@@ -93,14 +93,15 @@ impl<'a> OwnRun<'a> {
 
     /// Returns all that the run depends on, for the key of a remembered pass.
     pub(super) fn identity(&self, project: &Project, needs: &Needs) -> String {
-        format!("{self:?} {} {:?}", self.interpreter(), Inputs::read(project, self, needs))
+        format!("{self:?} {} {:?}", self.surroundings(), Inputs::read(project, self, needs))
     }
 
-    fn interpreter(&self) -> String {
-        match self.program {
-            Program::Python(_) => format!("{:?}", Python::find()),
-            Program::Cargo { .. } => String::new(),
-        }
+    /// Describes what the program sees besides its files.
+    fn surroundings(&self) -> String {
+        let interpreter = matches!(self.program, Program::Python(_)).then(Python::find);
+        // A grade takes long, and a grader's nodes must not depend on the environment.
+        let variables = (self.task != Task::Grade).then(environment::hash);
+        format!("{interpreter:?} {variables:?}")
     }
 
     /// Returns the command that a reader would type in the program's folder.
@@ -141,10 +142,10 @@ impl<'a> OwnRun<'a> {
             .and_then(|file| file.lock().map(|()| file))
             .with_context(|| scratch.display().to_string())?;
         let (store, name) = (Store(scratch.clone()), format!("{self:?} {limit:?}"));
-        let interpreter = self.interpreter();
+        let surroundings = self.surroundings();
         // A grade takes long and fails no test, so builds and tests share it.
         let is_kept = cache.keeps_results() || self.task == Task::Grade;
-        let last = is_kept.then(|| store.load::<LastRun>(&name, &interpreter)).flatten();
+        let last = is_kept.then(|| store.load::<LastRun>(&name, &surroundings)).flatten();
         let mut before = Inputs::read(project, self, needs);
         if let Some(output) = last.as_ref().and_then(|last| last.output_for(&before)) {
             return Ok(output);
@@ -154,7 +155,7 @@ impl<'a> OwnRun<'a> {
             let after = Inputs::read(project, self, needs);
             before.take_lock_files(&after);
             let run = LastRun::new(last.as_ref(), [before, after], &output, was_stopped);
-            store.save(&name, &interpreter, &run);
+            store.save(&name, &surroundings, &run);
         }
         Ok(output)
     }

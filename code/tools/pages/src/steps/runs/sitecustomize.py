@@ -1,12 +1,16 @@
 """Notes the exceptions that no code catches, but that leave the exit status at 0: those of threads, tasks and children.
 
+An exception counts if Python reports it. One that stays in a future for which nothing asks has been ignored on purpose, as a quorum
+ignores a straggler, and counts only if it is a failed assertion.
+
 Python imports this module at its start, because its folder is on PYTHONPATH, and so does every child. Each exception adds a
 line to the file that NOTEBOOK_UNCAUGHT names. A traceback that the program prints by itself adds none.
 
-The module imports nothing that Python has not loaded already, because a program may have its own `queue.py` or `random.py`.
+The module imports nothing that is not built into Python or loaded already, because a program may have its own `queue.py` or `random.py`.
 """
 
 import atexit
+import gc
 import os
 import sys
 
@@ -29,6 +33,12 @@ def note(error: "BaseException | None", place: str) -> None:
             write(RECORD, (summary + ", uncaught in " + place + "\n").encode(errors="replace"))
         except OSError:
             pass  # A daemon has closed all its files.
+
+
+def report(error: BaseException, place: str) -> None:
+    """Records and shows an exception of which Python says nothing."""
+    note(error, place)
+    sys.__excepthook__(type(error), error, error.__traceback__)
 
 
 def before(owner: object, name: str, look: "Callable[..., object]") -> None:
@@ -56,12 +66,19 @@ def watch_event_loops(module: "Any") -> None:
     before(module.BaseEventLoop, "default_exception_handler", lambda _, context: note(context.get("exception"), "a task"))
 
     class Task(module.tasks.Task):  # type: ignore[misc]
-        """Python's own task forgets its exception if it is cancelled after it has failed."""
+        """Python's own task forgets a failed assertion if it is cancelled afterwards."""
 
         def cancel(self, *arguments: object, **keywords: object) -> bool:
-            return not self.done() and bool(super().cancel(*arguments, **keywords))
+            return not isinstance(self._exception, AssertionError) and bool(super().cancel(*arguments, **keywords))
+
+    def report_kept_tasks() -> None:
+        """Python reports a failed task when it is freed, but it never frees those of a daemon thread."""
+        for task in gc.get_objects():
+            if type(task) is Task and task._log_traceback:
+                report(task.exception(), "a task")
 
     module.tasks.Task = Task
+    atexit.register(report_kept_tasks)
 
 
 def watch_processes(module: "Any") -> None:
@@ -83,14 +100,14 @@ def watch_processes(module: "Any") -> None:
 
 
 def report_at_exit(unread: "dict[int, tuple[object, BaseException]]") -> None:
-    """Shows the exceptions of a pool for which nothing has asked. Python itself says nothing of them."""
+    """Shows the failed assertions in a pool for which nothing has asked."""
 
-    def report() -> None:
+    def report_assertions() -> None:
         for _, error in list(unread.values()):
-            note(error, "a task of a pool")
-            sys.__excepthook__(type(error), error, error.__traceback__)
+            if isinstance(error, AssertionError):
+                report(error, "a task of a pool")
 
-    atexit.register(report)
+    atexit.register(report_assertions)
 
 
 def watch_futures(module: "Any") -> None:
@@ -108,6 +125,7 @@ def watch_futures(module: "Any") -> None:
     before(module.Future, "set_exception", fail)
     before(module.Future, "result", ask)
     before(module.Future, "exception", ask)
+    before(module.LOGGER, "exception", lambda *_: note(sys.exc_info()[1], "a callback"))
     report_at_exit(unread)
 
 
@@ -168,10 +186,15 @@ class WatchOnImport:
         return spec
 
 
-def note_bare_thread(hook: "Any") -> None:
-    """Records an exception in a thread of the module `_thread`. Those of destructors are only warnings."""
-    if "thread" in (hook.err_msg or ""):
+def note_unraisable(hook: "Any") -> None:
+    """Records an exception in a thread of the module `_thread`, or at the exit. Those of destructors are only warnings."""
+    message = hook.err_msg or ""
+    if "thread" in message:
         note(hook.exc_value, "a thread")
+    elif "atexit" in message:
+        note(hook.exc_value, "a function that runs at the exit")
+    elif isinstance(hook.exc_value, AssertionError):
+        note(hook.exc_value, "a destructor")
 
 
 def load_replaced_module() -> None:
@@ -187,7 +210,7 @@ def load_replaced_module() -> None:
 
 load_replaced_module()
 before(sys, "excepthook", lambda _kind, error, _trace: note(error, "a child process"))
-before(sys, "unraisablehook", note_bare_thread)
+before(sys, "unraisablehook", note_unraisable)
 sys.meta_path.insert(0, WatchOnImport())
 for loaded in WATCHERS.keys() & sys.modules.keys():
     WATCHERS[loaded](sys.modules[loaded])

@@ -35,8 +35,10 @@ impl Inputs {
         let others = [project.root().join(run.page), project.target()];
         let counts = |entry: &DirEntry| {
             let is_of_a_tool = entry.file_type().is_dir() && is_folder_of_a_tool(entry.path());
-            let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
-            !is_hidden && !is_of_a_tool && !others.iter().any(|other| other == entry.path())
+            // Git and editors write these while the owner works on the page.
+            let name = entry.file_name().to_string_lossy();
+            let is_passing = name == ".git" || name == ".obsidian" || name.ends_with(".swp");
+            !is_passing && !is_of_a_tool && !others.iter().any(|other| other == entry.path())
         };
         let all = WalkDir::new(run.program.folder()).min_depth(1).follow_links(true);
         let in_folder = all.into_iter().filter_entry(counts).flatten().map(DirEntry::into_path);

@@ -55,6 +55,10 @@ fn a_script_runs_again_after_a_change_in_its_folder_and_only_then() {
     assert!(exercise.built("main.py '$HOME; a'").contains("new ["));
     exercise.write("ex/words.py", "A = 'ö<b>'");
     assert!(exercise.built("main.py '$HOME; a'").contains("ö&lt;b&gt; new ["));
+    let runs = exercise.runs();
+    exercise.write("ex/.env", "NODES=4");
+    exercise.built("main.py '$HOME; a'");
+    assert_eq!(exercise.runs(), runs + 1);
     assert!(!exercise.0.project().src().join("ex/__pycache__").exists());
 }
 
@@ -138,6 +142,9 @@ fn an_uncaught_exception_fails_wherever_it_happens() {
         "async def main(): task = asyncio.create_task(fail_later()); await asyncio.sleep(0); task.cancel()\nasyncio.run(main())",
         "with futures.ThreadPoolExecutor() as pool: pool.submit(fail)",
         "with futures.ProcessPoolExecutor(1) as pool: pool.submit(fail)",
+        "with futures.ThreadPoolExecutor() as pool: pool.submit(int).add_done_callback(fail)",
+        "import atexit; atexit.register(fail)",
+        "has_failed = threading.Event()\nasync def main(): task = asyncio.create_task(fail_later()); await asyncio.wait([task]); has_failed.set(); await asyncio.sleep(99)\nthreading.Thread(target=asyncio.run, args=[main()], daemon=True).start()\nhas_failed.wait()",
         "subprocess.run([sys.executable, '-c', 'assert False, \"out of order\"'])",
     ] {
         let error = with_failing_functions(body);
@@ -152,11 +159,13 @@ fn an_uncaught_exception_fails_wherever_it_happens() {
 
 #[test]
 #[ignore = "needs Python"]
-fn an_exception_that_is_caught_passes_even_if_its_traceback_is_printed() {
+fn an_exception_that_is_caught_or_ignored_passes_even_if_its_traceback_is_printed() {
     for body in [
         "try: fail()\nexcept AssertionError: traceback.print_exc()",
         "print('Exception in thread Thread-1:\\nTraceback (most recent call last):', file=sys.stderr)",
         "threading.Thread(target=sys.exit).start()",
+        "with futures.ThreadPoolExecutor() as pool: pool.submit(open, 'a straggler')",
+        "go = threading.Event()\nfor _ in range(300): threading.Thread(target=go.wait).start()\ngo.set()",
         "async def main(): task = asyncio.create_task(asyncio.sleep(9)); assert isinstance(task, asyncio.Task) and task.cancel()\nasyncio.run(main())",
         "with futures.ThreadPoolExecutor() as pool: print(pool.submit(fail).exception())",
         "with multiprocessing.Pool(1) as pool:\n  try: pool.map(fail, [1, 2])\n  except AssertionError: pass",
@@ -212,6 +221,17 @@ fn a_package_is_built_outside_the_pages_and_runs_again_only_after_a_change() {
         let shown = with_main(body);
         assert!(shown.starts_with(says), "{body}: {shown}");
     }
+}
+
+#[test]
+#[ignore = "needs rustup"]
+fn a_package_gets_the_toolchain_that_its_file_names() {
+    let exercise = Exercise(Fixture::new(&[(PAGE, "")]));
+    exercise.write("ex/Cargo.toml", "[package]\nname = \"own\"\nedition = \"2021\"\n");
+    exercise.write("ex/src/main.rs", "fn main() {}");
+    exercise.write("rust-toolchain.toml", "[toolchain]\nchannel = \"my-own\"\n");
+    let error = exercise.built(".");
+    assert!(error.contains("toolchain 'my-own'"), "{error}");
 }
 
 impl Exercise {
