@@ -182,16 +182,19 @@ export async function testPublished({ root, all, browser, test }) {
         const blocks = [
             ["local-only", ""],
             ["needs-rare", ""],
-            ["needs-rand", 'extern crate rand; println!("distsys");'],
+            ["needs-rand@0.10", 'extern crate rand; println!("distsys");'],
             ["unwrapped", 'println!("{}", Some(7).ok_or(0)?); Ok::&lt;(), u8>(())'],
             ["unwrapped", "#[test] fn it() {}"],
+            ["needs-rand@0.1", ""],
         ];
         const html = await readFile(join(folder, `${FEW[0]}.html`), "utf8");
         await page.route("**/*.html", (route) => route.fulfill({ contentType: "text/html", body: html.replace("<main>", `<main>${blocks.map(block).join("")}`) }));
-        await page.route("**/meta/crates", (route) => route.fulfill({ json: { crates: [{ id: "rand" }] } }));
+        await page.route("**/meta/crates", (route) => route.fulfill({ json: { crates: [{ id: "rand", version: "0.10.1" }] } }));
         await page.goto(`${site.url}${FEW[0]}.html`);
         await page.getByText("lacks the crate rare").waitFor();
-        assert.equal(await page.locator(".playground + .quiet-note").count(), 2);
+        await page.getByText("has rand 0.10.1 instead of 0.1,").waitFor();
+        assert.equal(await page.locator(".playground + .quiet-note").count(), 3);
+        assert.match((await press(page.locator(".playground").nth(5))).text, /^The Rust Playground cannot run/);
         const outputs = [];
         for (const i of [0, 2, 3, 4]) outputs.push((await press(page.locator(".playground").nth(i))).text);
         assert.match(outputs.join("|"), /^The Rust Playground cannot run.*\|distsys\|7\|.*test it \.\.\. ok/s);

@@ -63,7 +63,8 @@ impl Expanded {
     /// Expands the includes of a page.
     pub fn of(project: &Project, page: &Page) -> Self {
         let expanded = Self::default();
-        let mut writer = Writer { project, page: &page.name, expanded, open: None };
+        let mut writer =
+            Writer { project, page: &page.name, expanded, open: None, is_too_deep: false };
         let line = |(number, text): (usize, &str)| Line {
             text: text.to_owned(),
             file: page.name.clone(),
@@ -117,6 +118,8 @@ struct Writer<'a> {
     expanded: Expanded,
     /// While the last line is unfinished, the depth of the source that counts as its origin.
     open: Option<usize>,
+    /// Whether the page's current include has reached [`DEEPEST`]. Its other branches might then take for ever.
+    is_too_deep: bool,
 }
 
 impl Writer<'_> {
@@ -190,7 +193,12 @@ impl Writer<'_> {
                 return false;
             }
         };
+        self.is_too_deep &= source.depth > 0;
+        if self.is_too_deep {
+            return true;
+        }
         if source.depth == DEEPEST {
+            self.is_too_deep = true;
             let what = format!("{name}: includes are nested more than {DEEPEST} deep");
             self.report(place, what + "; does a file include itself?");
             return true;

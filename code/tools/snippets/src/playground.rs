@@ -105,7 +105,7 @@ impl Judge<'_> {
         let (own, bundled) = (tokens_of_piece(code), tokens_of_piece(bundle));
         let mut needed = BTreeSet::new();
         // A bundle always has the `rand` of the Playground.
-        for Dependency { name, is_published, .. } in
+        for dependency @ Dependency { name, is_published, .. } in
             self.dependencies.iter().filter(|it| it.name != "rand")
         {
             let is_path = |it: &[Token<'_>]| it[0].is(name) && it[1].is(":") && it[2].is(":");
@@ -113,7 +113,8 @@ impl Judge<'_> {
                 if !is_published {
                     return Ok(Err(format!("it lacks the crate `{name}`")));
                 }
-                needed.insert(format!(",needs-{name}"));
+                let series = dependency.series().map_or_default(|it| format!("@{it}"));
+                needed.insert(format!(",needs-{name}{series}"));
             }
         }
         let error = if bundle.is_empty() { None } else { self.first_error(code, bundle)? };

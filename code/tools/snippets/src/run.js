@@ -71,12 +71,18 @@
         document.querySelectorAll("code.slow:not(.local-only)").forEach((code) => say(code, SLOW));
         const others = document.querySelectorAll("code[class*=' needs-']");
         if (others.length === 0) return;
-        /** @type {{ crates?: { id: string }[] }} */
+        /** @type {{ crates?: { id: string, version: string }[] }} */
         const { crates } = await send(`${PLAYGROUND}/meta/crates`, { method: "POST" }).then((it) => it.json()).catch(() => ({}));
         for (const code of crates ? others : []) {
-            const needed = Array.from(code.className.matchAll(/ needs-(\w+)/g), (match) => match[1]);
-            const missing = needed.find((name) => !crates?.some(({ id }) => id === name));
-            if (missing) say(code, `The Rust Playground lacks the crate ${missing}, which the snippet above needs.`);
+            for (const [, name, series] of code.className.matchAll(/ needs-(\w+)(?:@([\d.]+))?/g)) {
+                const version = crates?.find(({ id }) => id === name)?.version;
+                if (version && (!series || `${version}.`.startsWith(`${series}.`))) continue;
+                // With another version, the snippet might print something that no test has seen.
+                code.classList.add("local-only");
+                const lack = version ? `has ${name} ${version} instead of ${series}` : `lacks the crate ${name}`;
+                say(code, `The Rust Playground ${lack}, which the snippet above needs.`);
+                break;
+            }
         }
     }
 

@@ -58,6 +58,12 @@ fn a_mistake_is_named_with_the_line_of_the_page() {
 }
 
 #[test]
+fn a_page_that_includes_itself_often_stays_small() {
+    let page = expanded(&"{{#include p.md}} ".repeat(30));
+    assert!(page.text().len() < 10_000 && page.problems.len() == 1, "{:?}", page.problems);
+}
+
+#[test]
 fn an_escaped_include_is_none() {
     assert!(!is_include(r"\{{#include x.rs}}") && !is_include("{{#run x}}"));
     assert!(is_include("{{#include x.rs:y}}"));

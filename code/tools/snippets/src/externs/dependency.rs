@@ -54,6 +54,14 @@ impl Dependency {
         })
     }
 
+    /// Returns the numbers that all compatible versions begin with, such as `1` or `0.14`, if the manifest names them.
+    pub(crate) fn series(&self) -> Option<String> {
+        let numbers: Vec<_> =
+            self.requirement.trim_start_matches(['^', '~', '=']).split('.').collect();
+        let last = numbers.iter().position(|number| *number != "0")?;
+        numbers[last].parse::<u64>().is_ok().then(|| numbers[..=last].join("."))
+    }
+
     /// Returns the name by which code knows its library, which need not be that of the package: `md-5` has `md5`.
     pub(super) fn name_of(&self, artifact: &Value) -> String {
         let is_renamed = self.name != self.package.replace('-', "_");
