@@ -1,9 +1,11 @@
-// Tests of the tabs for pseudocode and Rust, and of the mark for what is beyond the course.
+// Tests of the columns and the tabs for pseudocode and Rust, and of the mark for what is beyond the course.
 import assert from "node:assert/strict";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
+/** The width of a window that is too narrow for two columns. */
+const NARROW = { width: 780 };
 const LESSON = "ch04-broadcast/4.3-ordering";
 
 /** Returns the number of visible blocks of pseudocode and of Rust in the algorithms of a page. @param {Page} page */
@@ -16,8 +18,28 @@ const visible = (page) => Promise.all(["pseudocode", "language-rust"].map((kind)
  * @param {(page: Page, part?: string) => Promise<string[]>} tools.barriers
  */
 export async function testAlgorithms({ open, test, barriers }) {
-    await test("an algorithm is pseudocode first, and the choice of Rust is remembered on other pages", async () => {
-        const { page, troubles } = await open(LESSON);
+    for (const width of [1280, 1920]) {
+        await test(`at ${width} pixels, each handler stands beside its Rust, and nothing scrolls sideways`, async () => {
+            const { page, troubles } = await open(LESSON, { width });
+            const box = page.locator(".algorithm").first();
+            for (const [pseudocode, rust] of [["on request", "The application broadcasts"], ["on receiving", "A message arrives"]]) {
+                const [left, right] = await Promise.all([[".pseudo-line", pseudocode], [".rust-line", rust]].map(([kind, hasText]) => box.locator(kind, { hasText }).boundingBox()));
+                assert.ok(left && right && left.x + left.width <= right.x && Math.abs(left.y - right.y) < 2, JSON.stringify([left, right]));
+            }
+            const [mark, line] = await Promise.all([box.locator(".why summary").first(), box.locator(".rust-line", { hasText: "ctx.broadcast" })].map((it) => it.boundingBox()));
+            assert.ok(mark && line && Math.abs(mark.y - line.y) < 4, "a mark is beside its line");
+            const code = box.locator("code.language-rust").first();
+            assert.ok(await code.evaluate((/** @type {HTMLElement} */ it) => it.innerText === it.textContent), "a copy has the same lines");
+            const wide = await page.locator("html, .content, .algorithm code:visible").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
+            assert.equal(wide, 0);
+            await page.setViewportSize({ ...NARROW, height: 800 });
+            await box.getByRole("button", { name: "Rust" }).waitFor();
+            assert.deepEqual(troubles, []);
+        });
+    }
+
+    await test("in a narrow window, an algorithm is pseudocode first, and the choice of Rust is remembered on other pages", async () => {
+        const { page, troubles } = await open(LESSON, NARROW);
         const [pseudocode, rust] = await visible(page);
         assert.ok(pseudocode >= 3 && rust === 0, `${pseudocode} blocks of pseudocode and ${rust} of Rust`);
         const tab = page.locator(".algorithm:visible").nth(2).getByRole("button", { name: "Rust" });
@@ -33,7 +55,7 @@ export async function testAlgorithms({ open, test, barriers }) {
     });
 
     await test("a lesson is printed in the chosen language, and the print page, which has no tabs, in both", async () => {
-        const { page } = await open(LESSON);
+        const { page } = await open(LESSON, NARROW);
         for (const [chosen, name] of ["Pseudocode", "Rust"].entries()) {
             await page.emulateMedia({ media: "screen" });
             await page.locator(".algorithm:visible").first().getByRole("button", { name }).click();
@@ -47,7 +69,7 @@ export async function testAlgorithms({ open, test, barriers }) {
     });
 
     await test("a link from the bug zoo to a line of Rust opens its tab", async () => {
-        const { page } = await open(LESSON);
+        const { page } = await open(LESSON, NARROW);
         await page.goto(`${page.url()}#why-causal-own-entry-delivered`);
         await page.locator("#why-causal-own-entry-delivered").waitFor();
     });

@@ -30,6 +30,16 @@ export async function testLectures({ open, test }) {
         assert.deepEqual(troubles, []);
     });
 
+    await test("only the lectures: several folded sections in a row become one line", async () => {
+        const { page } = await open("ch02-models/2.3-nodes-and-networks");
+        await switchOf(page).check();
+        const headings = page.locator("main > :is(h2, h3).beyond:visible");
+        const [line, before] = [page.getByRole("button", { name: /Show \d optional sections/ }).first(), await headings.count()];
+        const count = Number(/\d/.exec(await line.innerText()));
+        await line.click();
+        assert.ok(count >= 2 && (await headings.count()) >= before + count);
+    });
+
     await test("only the lectures: the sidebar and the arrows skip a page, which still opens by its address", async () => {
         const { page } = await open("ch06-consensus/6.1-introduction-to-consensus");
         const [leases, next] = [page.locator(".sidebar a[href$='6.1-leases.html']"), page.locator("nav > a.next").first()];

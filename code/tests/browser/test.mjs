@@ -232,7 +232,6 @@ async function testReading() {
     await test("a line of code leads to a run that shows why it is there", async () => {
         const { page, troubles } = await open(PAGE);
         await page.locator("details.solution > summary").first().click();
-        await page.getByRole("button", { name: "Rust", exact: true }).first().click();
         await page.locator(".why summary:visible").first().press("Enter");
         const link = page.locator(".why [open] a").first();
         const mutant = (await link.getAttribute("href"))?.split("#")[1];

@@ -73,6 +73,7 @@ class ProgramListing {
         const above = this.#block.previousElementSibling;
         if (above?.matches(".algorithm > p")) above.classList.toggle("listing-replaced", isReplaced);
         this.#showDraft();
+        this.code.dispatchEvent(new Event("notebook-listing", { bubbles: true }));
     }
 
     /** Returns the reader's selection as offsets in the draft, with its distance from the top of the window, if it is in this listing. */

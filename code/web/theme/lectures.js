@@ -92,6 +92,28 @@ const notebookLectures = (() => {
         return sections;
     }
 
+    /** Groups the sections that follow each other directly. @param {Element[][]} sections */
+    function runsOf(sections) {
+        /** @type {Element[][][]} */
+        const runs = [];
+        for (const section of sections) {
+            const run = runs.at(-1);
+            if (run?.at(-1)?.at(-1)?.nextElementSibling === section[0]) run.push(section);
+            else runs.push([section]);
+        }
+        return runs;
+    }
+
+    /** Folds a section below its heading, or several behind one line that names them. @param {Element[][]} run */
+    function foldRun(run) {
+        const [heading, ...parts] = run[0];
+        if (run.length === 1) return heading.after(fold(heading, parts, "this section"));
+        const line = Object.assign(document.createElement("p"), { className: "beyond-run" });
+        const titles = run.map(([it]) => it.textContent.trim()).join(" · ");
+        line.append(fold(line, run.flat(), `${run.length} optional sections: ${titles}`));
+        heading.before(line);
+    }
+
     /** Unfolds the place to which an address leads. @param {string} hash */
     function reveal(hash) {
         // The address of an editor names no element.
@@ -105,9 +127,7 @@ const notebookLectures = (() => {
     /** Adds the buttons, the first time that the switch is on. @param {Element} page */
     function foldAll(page) {
         if (!notebookLectures.isOn() || unfolders.size > 0) return;
-        for (const [heading, ...parts] of sectionsBeyond(page)) {
-            heading.after(fold(heading, parts, "this section"));
-        }
+        runsOf(sectionsBeyond(page)).forEach(foldRun);
         for (const box of page.querySelectorAll("div.beyond")) {
             const isCode = box.firstElementChild?.matches(".algorithm, pre");
             const opening = (box.textContent ?? "").trim().split(/\s+/, 7).join(" ");
