@@ -5,30 +5,37 @@
 (() => {
     /** The widths in pixels from which an algorithm has two columns, and at which no line of either needs to wrap. */
     const [NARROWEST, WIDEST] = [800, 1480];
-    /** The Rust handler for each first word after `on`. */
+    const MARGIN = 8;
+    /** The name of the Rust handler, after `on_`, for each first word after `on`. */
     const HANDLERS = new Map([
-        ["request", "on_request"],
-        ["receiving", "on_receive"],
-        ["delivering", "on_receive"],
-        ["timeout", "on_timeout"],
-        ["recovery", "on_recovery"],
-        ["start", "on_start"],
+        ["request", "request"],
+        ["receiving", "receive"],
+        ["delivering", "receive"],
+        ["timeout", "timeout"],
+        ["recovery", "recovery"],
+        ["start", "start"],
     ]);
+    /** The requests to a map have two names each. @type {Map<string | undefined, string>} */
+    const SYNONYMS = new Map([["read", "Read|Get"], ["write", "Write|Set"]]);
 
     /**
-     * Returns patterns for the line of Rust at which a handler of the pseudocode begins, the most specific first.
-     * @param {string} heading such as `on receiving Vote(tx) from sender`
+     * Returns the row of the Rust at which a handler of the pseudocode begins, or -1.
+     * @param {string} heading such as `on receiving Vote(tx) from sender` @param {string[]} rust
      */
-    function patternsFor(heading) {
+    function rowOf(heading, rust) {
         const [, kind, event = "", rest] = /^(\w+)(?: (\w+))?(.*)/.exec(heading) ?? [];
-        if (kind === "initially") return [/^(pub\S* )?struct /];
-        const method = (/** @type {string} */ name) => new RegExp(`\\bfn ${name}\\b`);
-        if (kind === "function") return [method(event)];
-        const variant = /^(?: of)? ([A-Z]\w+)/.exec(rest)?.[1];
-        const verb = /^ to (\w+)/.exec(rest)?.[1];
-        const name = variant?.replace(/\B[A-Z]/g, "_$&").toLowerCase() ?? verb ?? event;
-        const arm = new RegExp(`^ *\\w+::${variant ?? verb}\\b.*=>`, "i");
-        return [method(`(on_)?${name}`), arm, method(HANDLERS.get(event) ?? "$^")];
+        if (kind === "initially") return rust.findIndex((line) => /^(pub\S* )?struct /.test(line));
+        const method = (/** @type {string | undefined} */ name) => rust.findIndex((line) => new RegExp(`\\bfn (on_)?${name}\\b`).test(line));
+        if (kind === "function") return method(event);
+        const variant = /^(?: of)? ([A-Z]\w+)/.exec(rest)?.[1] ?? /^ to (\w+)/.exec(rest)?.[1];
+        // A packet called `Request` is not handled by `on_request`.
+        const own = variant === "Request" ? -1 : method(variant?.replace(/\B[A-Z]/g, "_$&").toLowerCase() ?? event);
+        if (own >= 0) return own;
+        // Otherwise it is an arm of the handler for its kind of event, or all of that handler.
+        const handler = method(HANDLERS.get(event));
+        const arm = new RegExp(`^ *\\w+::(${SYNONYMS.get(variant) ?? variant})\\b.*=>`, "i");
+        const next = rust.findIndex((line, row) => row > handler && (arm.test(line) || /\bfn /.test(line)));
+        return arm.test(rust[next] ?? "") ? next : handler;
     }
 
     /** Returns a listing's lines as elements. Its text and its colours stay as they are. @param {Element} code */
@@ -67,9 +74,8 @@
         const chains = [];
         const longest = (/** @type {typeof chains} */ some) => some.reduce((best, it) => (it.length > best.length ? it : best), []);
         for (const heading of headings) {
-            const rows = patternsFor(heading.textContent).map((it) => rust.findIndex((line) => it.test(line.textContent)));
-            const row = rows.find((it) => it >= 0);
-            if (row !== undefined) chains.push([...longest(chains.filter((it) => it[it.length - 1][1] < row)), [heading, row]]);
+            const row = rowOf(heading.textContent, rust.map((line) => line.textContent));
+            if (row >= 0) chains.push([...longest(chains.filter((it) => it[it.length - 1][1] < row)), [heading, row]]);
         }
         return longest(chains).map(([heading, row]) => [heading, rust[startOf(rust, row)]]);
     }
@@ -86,9 +92,13 @@
         const listings = [...algorithm.querySelectorAll("code.language-rust")].filter((code) => code.checkVisibility());
         const rust = listings.flatMap(linesOf);
         const headings = [.../** @type {NodeListOf<HTMLElement>} */ (algorithm.querySelectorAll(".pseudo-line:has(.pseudo-handler)"))];
-        for (const line of [...headings, ...rust]) line.style.removeProperty("--gap");
+        for (const line of [...headings, ...rust]) {
+            line.style.removeProperty("--gap");
+            line.classList.remove("pair-start");
+        }
         const top = (/** @type {Element} */ it) => it.getBoundingClientRect().top;
         for (const [heading, line] of pairsOf(headings, rust)) {
+            for (const it of [heading, line]) it.classList.add("pair-start");
             const gap = top(line) - top(heading);
             (gap > 0 ? heading : line).style.setProperty("--gap", `${Math.abs(gap)}px`);
         }
@@ -102,10 +112,13 @@
     /** Chooses between columns and tabs. An editor needs the whole width. @param {HTMLElement} algorithm */
     function layOut(algorithm) {
         const parent = /** @type {HTMLElement} */ (algorithm.parentElement);
-        // Outside a fold, an algorithm may be wider than the text.
-        const around = parent.matches("main") ? /** @type {HTMLElement} */ (parent.parentElement) : parent;
-        const { paddingLeft, paddingRight } = getComputedStyle(around);
-        const room = around.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+        const { paddingLeft, paddingRight } = getComputedStyle(parent);
+        let room = parent.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+        if (parent.matches("main")) {
+            // Outside a fold, an algorithm may be wider than the text, up to the arrows that turn the page.
+            const arrow = Math.max(MARGIN, document.querySelector(".nav-chapters")?.clientWidth ?? 0);
+            room = Math.max(room, (parent.parentElement?.clientWidth ?? 0) - 2 * arrow);
+        }
         const isPaired = room >= NARROWEST && !algorithm.querySelector(".listing-replaced");
         algorithm.classList.toggle("paired", isPaired);
         algorithm.style.setProperty("--room", `${Math.min(room, WIDEST)}px`);
