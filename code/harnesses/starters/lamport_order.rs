@@ -16,7 +16,7 @@
 use distsys::layer::*;
 use distsys::service::{Broadcast, Deliver, FifoBroadcast, FifoTotalOrderBroadcast};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::VecDeque;
 
 /// A Lamport timestamp.
 pub type Timestamp = u64;
@@ -30,8 +30,8 @@ pub struct LamportOrder<M> {
     time: Timestamp,
     /// The last timestamp received from each node.
     heard: PerNode<Timestamp>,
-    /// The buffered messages of each timestamp, with their broadcasters.
-    buffer: BTreeMap<Timestamp, Vec<(NodeId, M)>>,
+    /// The undelivered messages, sorted by timestamp and then by sender.
+    buffer: VecDeque<(Timestamp, NodeId, M)>,
 }
 
 /// A broadcast of this layer.
@@ -50,7 +50,7 @@ impl<M> LamportOrder<M> {
             acknowledges: true,
             time: 0,
             heard: PerNode::new(n, 0),
-            buffer: BTreeMap::new(),
+            buffer: VecDeque::new(),
         }
     }
     /// Sends no acknowledgements, so one idle node stops all deliveries.
@@ -89,10 +89,10 @@ impl<M: Value> Layer for LamportOrder<M> {
 }
 
 impl<M> LamportOrder<M> {
-    /// Removes the messages with the lowest timestamp, if no earlier one can still arrive.
-    fn next(&mut self) -> Option<Vec<(NodeId, M)>> {
-        // TODO: Take the messages with the lowest timestamp out of the buffer, if every node has
-        // sent a timestamp that is at least as great.
+    /// Removes the first message from the buffer, if no earlier one can still arrive.
+    fn next(&mut self) -> Option<(Timestamp, NodeId, M)> {
+        // TODO: Take the first message out of the buffer, if every node has sent a timestamp that
+        // is at least as great.
         todo!()
     }
 }

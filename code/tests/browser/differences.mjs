@@ -154,7 +154,7 @@ async function otherSteps(tools) {
     assert.match(eager, /guilty change[^]*original\s+.*B delivers a1[^]*insert\(\(ctx.me/);
     const order = await afterExperiment(tools, "lamport_order", [
         ["time: 0,", "time: 10,"],
-        ["|(sender, _)| *sender)", "|(sender, _)| *sender != ctx.me)"],
+        ["while let Some((_, sender, msg)) = self.next() {", "let mut ready: Vec<_> = std::iter::from_fn(|| self.next()).collect(); ready.sort_by_key(|it| (it.0, it.1 != ctx.me)); for (_, sender, msg) in ready {"],
     ].map((edit) => [LAMPORT_ORDER, ...edit]));
     assert.match(order, /guilty change[^]*Your change .* in another order/);
 }
@@ -180,8 +180,8 @@ async function longEdit(tools) {
     await differenceOf(tools, "lamport_order", [
         ["self.heard[from] = stamp;", "let heard = &mut self.heard;\nlet time = self.time;\nheard[from] = time;"],
         ["ctx.broadcast(Stamped::Message(self.time, msg));", "let time = self.time;\nlet stamped = Stamped::Message(time, msg);\nctx.broadcast(stamped);"],
-        ["ready.sort_by_key(|(sender, _)| *sender);", "ready.sort_by(|left, right| {\nleft.0.cmp(&right.0)\n});"],
-        ["is_due.then(|| first.remove())", "if is_due {\nSome(first.remove())\n} else {\nNone\n}"],
+        ["ctx.deliver(sender, msg);", "let message = msg;\nlet origin = sender;\nctx.deliver(origin, message);"],
+        ["if is_due { self.buffer.pop_front() } else { None }", "if is_due {\nself.buffer.pop_front()\n} else {\nNone\n}"],
     ].map((edit) => [LAMPORT_ORDER, ...edit]));
     const [menuBar, headline] = await Promise.all(["#mdbook-menu-bar", ".report-headline"].map((part) => tools.page.locator(part).boundingBox()));
     assert.ok(headline.y >= menuBar.height, `the headline is at ${headline.y} pixels`);

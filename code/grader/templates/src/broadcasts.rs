@@ -239,7 +239,7 @@ pub(crate) const LAMPORT: Template = Template {
         ),
         (
             "next",
-            "Take the messages with the lowest timestamp out of the buffer, if every node has sent a timestamp that is at least as great.",
+            "Take the first message out of the buffer, if every node has sent a timestamp that is at least as great.",
         ),
     ],
     steps: &[

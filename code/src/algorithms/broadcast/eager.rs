@@ -71,6 +71,7 @@ impl<M: Value> Layer for Eager<M> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: handlers
     /// The application broadcasts a message. It is handled like a message that arrives.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let named = Named { msg, sender: ctx.me, number: self.send_seq };
@@ -82,6 +83,7 @@ impl<M: Value> Layer for Eager<M> {
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);
     }
+    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

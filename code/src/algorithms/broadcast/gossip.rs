@@ -74,6 +74,7 @@ impl<M: Value> Layer for Gossip<M> {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
+    // ANCHOR: handlers
     /// The application broadcasts a message. It is handled like a message that arrives.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let named = Named { msg, sender: ctx.me, number: self.send_seq };
@@ -85,6 +86,7 @@ impl<M: Value> Layer for Gossip<M> {
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);
     }
+    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

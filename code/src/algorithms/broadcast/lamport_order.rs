@@ -26,9 +26,10 @@
 /*
 ANCHOR: pseudocode
 initially
+    acknowledges ← true           -- false in the course's solution
     time ← 0                      -- the Lamport clock
     heard[j] ← 0 for every node j -- the latest timestamp received from j
-    buffer ← {}
+    buffer ← {}                   -- sorted by timestamp, then by sender
 
 on request to broadcast msg
     time ← time + 1
@@ -39,11 +40,11 @@ on receiving Message(stamp, msg) or Ack(stamp) from sender, which may be me
     heard[sender] ← stamp
     if it is a Message
         add (stamp, sender, msg) to buffer
-        if sender ≠ me
+        if acknowledges and sender ≠ me
             time ← time + 1
             broadcast Ack(time) by FIFO broadcast
     while buffer is not empty
-        (t, s, m) ← the entry of buffer with the smallest (t, s)
+        (t, s, m) ← the first entry of buffer
         if heard[j] < t for some node j
             return                -- an earlier message may still arrive
         remove (t, s, m) from buffer
@@ -54,7 +55,7 @@ ANCHOR_END: pseudocode
 use crate::layer::*;
 use crate::service::{Broadcast, Deliver, FifoBroadcast, FifoTotalOrderBroadcast};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::VecDeque;
 
 /// A Lamport timestamp.
 pub type Timestamp = u64;
@@ -69,8 +70,8 @@ pub struct LamportOrder<M> {
     time: Timestamp,
     /// The last timestamp received from each node.
     heard: PerNode<Timestamp>,
-    /// The buffered messages of each timestamp, with their broadcasters.
-    buffer: BTreeMap<Timestamp, Vec<(NodeId, M)>>,
+    /// The undelivered messages, sorted by timestamp and then by sender.
+    buffer: VecDeque<(Timestamp, NodeId, M)>,
 }
 
 /// A broadcast of this layer.
@@ -90,7 +91,7 @@ impl<M> LamportOrder<M> {
             acknowledges: true,
             time: 0,
             heard: PerNode::new(n, 0),
-            buffer: BTreeMap::new(),
+            buffer: VecDeque::new(),
         }
     }
     /// Sends no acknowledgements, so one idle node stops all deliveries.
@@ -106,15 +107,13 @@ impl<M: Value> Layer for LamportOrder<M> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
-    // ANCHOR: request
+    // ANCHOR: handlers
     /// The application broadcasts a message.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         self.time += 1;
         ctx.broadcast(Stamped::Message(self.time, msg));
     }
-    // ANCHOR_END: request
 
-    // ANCHOR: receive
     /// A message or an acknowledgement arrives, which may be this node's own.
     fn on_receive(
         &mut self,
@@ -125,20 +124,18 @@ impl<M: Value> Layer for LamportOrder<M> {
         self.time = self.time.max(stamp) + 1;
         self.heard[from] = stamp;
         if let Stamped::Message(stamp, msg) = stamped {
-            self.buffer.entry(stamp).or_default().push((from, msg));
+            let place = self.buffer.partition_point(|&(t, s, _)| (t, s) < (stamp, from));
+            self.buffer.insert(place, (stamp, from, msg));
             if self.acknowledges && from != ctx.me {
                 self.time += 1;
                 ctx.broadcast(Stamped::<M>::Ack(self.time));
             }
         }
-        while let Some(mut ready) = self.next() {
-            ready.sort_by_key(|(sender, _)| *sender);
-            for (sender, msg) in ready {
-                ctx.deliver(sender, msg);
-            }
+        while let Some((_, sender, msg)) = self.next() {
+            ctx.deliver(sender, msg);
         }
     }
-    // ANCHOR_END: receive
+    // ANCHOR_END: handlers
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {
@@ -148,11 +145,11 @@ impl<M: Value> Layer for LamportOrder<M> {
 
 impl<M> LamportOrder<M> {
     // ANCHOR: next
-    /// Removes the messages with the lowest timestamp, if no earlier one can still arrive.
-    fn next(&mut self) -> Option<Vec<(NodeId, M)>> {
-        let first = self.buffer.first_entry()?;
-        let is_due = self.heard.iter().all(|(_, heard)| heard >= first.key());
-        is_due.then(|| first.remove())
+    /// Removes the first message from the buffer, if no earlier one can still arrive.
+    fn next(&mut self) -> Option<(Timestamp, NodeId, M)> {
+        let (stamp, _, _) = self.buffer.front()?;
+        let is_due = self.heard.iter().all(|(_, heard)| heard >= stamp);
+        if is_due { self.buffer.pop_front() } else { None }
     }
     // ANCHOR_END: next
 }

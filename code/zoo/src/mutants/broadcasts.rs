@@ -146,15 +146,14 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "broadcast/lamport_order.rs" of "lamport-total-order" {
         "lamport-order-ties-by-arrival" breaks "total_order::same_order": "a node delivers messages with equal timestamps in the order in which they arrived",
-            - "            ready.sort_by_key(|(sender, _)| *sender);
-"
-            + "";
+            - "|&(t, s, _)| (t, s) < (stamp, from)"
+            + "|&(t, _, _)| t <= stamp";
         "lamport-order-word-of-a-majority" breaks "total_order::same_order": "a node delivers a message when it has heard from a majority of the nodes, not from all of them",
-            - "        let is_due = self.heard.iter().all(|(_, heard)| heard >= first.key());"
-            + "        let later = self.heard.iter().filter(|(_, heard)| *heard >= first.key()).count();
+            - "        let is_due = self.heard.iter().all(|(_, heard)| heard >= stamp);"
+            + "        let later = self.heard.iter().filter(|(_, heard)| *heard >= stamp).count();
         let is_due = 2 * later > self.heard.0.len();";
         "lamport-order-on-arrival" breaks "total_order::prefix": "a node delivers the earliest message that has arrived, although an earlier one may still be in flight",
-            - "self.heard.iter().all(|(_, heard)| heard >= first.key())"
+            - "self.heard.iter().all(|(_, heard)| heard >= stamp)"
             + "true";
         "lamport-order-no-acknowledgement" breaks "total_order::validity_without_crash": "a node sends nothing unless it has a message to broadcast, so one idle node stops all deliveries",
             - "acknowledges: true,"

@@ -84,9 +84,10 @@ const BROADCASTS: &[Mutant] = mutants! {
         "lamport-order-wrong-sender" breaks "reliable_broadcast::no_creation": "a released message gets the sender of the last packet",
             - "ctx.deliver(sender," + "ctx.deliver(from,";
         "lamport-order-newest-first" breaks "fifo_broadcast::order": "a node delivers the message with the greatest timestamp first",
-            - "first_entry()" + "last_entry()";
+            - "(t, s) < (stamp, from)" + "(stamp, s) < (t, from)";
         "lamport-order-equal-dropped" breaks "total_order::agreement_without_crash": "a node mistakes an equal message for a copy",
-            - "ctx.deliver(sender, msg);" + "if !self.buffer.values().flatten().any(|it| it.1 == msg) { ctx.deliver(sender, msg); }";
+            - "(_, sender, msg)) = self.next() {"
+            + "(t, sender, msg)) = self.next() { if self.buffer.iter().any(|it| it.0 > t && it.2 == msg) { continue; }";
     }
 };
 
