@@ -77,12 +77,12 @@ impl<T: Value> Stamps<T> {
             return self.violation(a, b, relation);
         }
         let order = match a.1.partial_cmp(b.1) {
-            Some(Ordering::Less) => "the first less",
-            Some(Ordering::Equal) => "them equal",
-            Some(Ordering::Greater) => "the first greater",
-            None => "them incomparable",
+            Some(Ordering::Less) => "the first compares as less",
+            Some(Ordering::Equal) => "they compare as equal",
+            Some(Ordering::Greater) => "the first compares as greater",
+            None => "they are incomparable",
         };
-        self.violation(a, b, &format!("and `partial_cmp` calls {order}, {relation}"))
+        self.violation(a, b, &format!("and {order}, {relation}"))
     }
 }
 
