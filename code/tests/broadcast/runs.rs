@@ -1,7 +1,8 @@
 //! The runs R4.3 to R4.9: their times, their deliveries, and the services that allow them.
 
-use distsys::broadcast::{Causal, Direct, Eager, Fifo, LamportOrder, NobodyCrashes};
+use distsys::broadcast::{Causal, Direct, Eager, Fifo, Gossip, LamportOrder, NobodyCrashes};
 use distsys::draw::annotations::{Annotations, Events};
+use distsys::draw::figure::framed;
 use distsys::draw::{Layers, Style};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::lectures::broadcasts::{self as drawn, Word};
@@ -10,7 +11,7 @@ use distsys::link;
 use distsys::node::names::{A, B, C};
 use distsys::service::{Broadcast, Deliver};
 use distsys::sim::trace::Terms;
-use distsys::sim::{Fault, Network, Record, Script, Trace, What, World};
+use distsys::sim::{Fault, Network, Record, Script, Trace, What, World, WorldOf};
 use distsys::spec::{causal_broadcast, fifo_broadcast, reliable_broadcast, total_order};
 use std::collections::BTreeSet;
 use tests::golden;
@@ -207,6 +208,28 @@ fn recorded_r4_9_tells_1_3_6_10_6_4_0_nodes_in_its_rounds_with_90_packets() {
 }
 
 #[test]
+fn recorded_gossip_with_other_choices_misses_two_nodes() {
+    let play = |seed| {
+        let nodes = vec![Gossip::new(drawn::NODES, drawn::FAN_OUT); drawn::NODES as usize];
+        let mut world = WorldOf::new(seed, nodes).with_network(Network::calm());
+        world.request(A, Broadcast { msg: "m" });
+        world.run().unwrap();
+        world.trace()
+    };
+    // Five rounds at most, so that the picture fits on a phone.
+    let fits = |trace: &_| {
+        let rounds = drawn::told_in_rounds(trace);
+        rounds.len() <= 6 && rounds.concat().len() == 28
+    };
+    let trace = (0..100).map(play).find(fits).unwrap();
+    assert!(reliable_broadcast::delivery(&trace).is_err());
+    let caption = "The same algorithm makes other random choices. No packet is lost, but no node \
+                   picks the two red nodes, so they never get the message.";
+    let picture = drawn::gossip_picture("gossip-misses", &trace);
+    golden::check("gossip-misses.html", &framed("gossip-misses", &picture, caption));
+}
+
+#[test]
 fn recorded_acknowledgements_let_a_message_go_where_nobody_else_has_anything_to_say() {
     let lower = || NobodyCrashes::new().over(Direct::new(3).over(link::Direct::new()));
     let node = LamportOrder::new(3).over(Fifo::new(3).over(lower()));
@@ -267,19 +290,23 @@ fn recorded_causal_broadcast_holds_a_cancellation_back_until_its_purchase_is_del
     let cancel = run.containing("cancel");
     let (sent, arrives) = (cancel.on_link(B, C).sends(), cancel.at(C).receipts());
     assert_eq!(arrives.time(), Some(12 * MILLIS));
-    let so_far = run.at(C).deliveries().during(..=12);
-    let delivered =
-        [A, B, C].map(|node| so_far.containing(&format!("from: {node}")).each().count());
-    assert_eq!((dependencies(&sent), delivered), ("[1, 0, 0]", [0, 0, 0]));
+    let counts = |deliveries: &Events| {
+        [A, B, C].map(|node| deliveries.containing(&format!("from: {node}")).each().count())
+    };
+    let purchase = run.at(C).deliveries().nth(0);
+    let before = counts(&run.at(C).deliveries().during(..=12));
+    let after = counts(&purchase);
+    assert_eq!((dependencies(&sent), before, after), ("[1, 0, 0]", [0, 0, 0], [1, 0, 0]));
     let annotations = Annotations::new()
         .omit(&cancel.on_link(B, A))
-        .omit(&run.deliveries().at(A))
-        .omit(&cancel.deliveries().at(B))
+        .omit(&cancel.deliveries().at(A))
         .label(&run.at(A).sends(), &format!("buy, {}", dependencies(&run.at(A).sends())))
         .label(&sent, &format!("cancel, {}", dependencies(&sent)))
-        .instant(&arrives, &format!("delivered = {delivered:?}"));
+        .instant(&arrives, &format!("delivered = {before:?}"))
+        .label(&purchase, &format!("buy: now {after:?}"));
     let caption = "The cancellation depends on one message from A, but C has delivered none when it \
-                   arrives. C holds it back (amber bar) until it has delivered the purchase.";
+                   arrives. C holds it back (amber bar) until delivering the purchase raises C's vector \
+                   to [1, 0, 0]. The cancellation's packet to A is not shown.";
     golden::check_figure("causal-holds-back", caption, &trace, &Style::default(), &annotations);
 }
 

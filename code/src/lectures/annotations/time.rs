@@ -11,7 +11,8 @@ pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
         "R3.1" => ntp(run),
         "R3.2" => Some(early_reply(run)),
         "R3.3" => early_timestamp(run),
-        "R3.4" | "R4.1" | "R4.2" | "R4.3" | "R4.7" => Some(Annotations::new()),
+        "R3.4" | "R4.1" | "R4.2" | "R4.7" => Some(Annotations::new()),
+        "R4.3" => Some(effect_before_cause(run)),
         "R4.4" => Some(early_message_held_back(run)),
         "R4.5" => Some(own_message_held_back(run, A, "m3")),
         "R4.6" => Some(own_message_held_back(run, B, "m2")),
@@ -72,12 +73,21 @@ fn early_timestamp(run: &Events) -> Option<Annotations> {
     Some(annotations)
 }
 
-/// Names the moment at which C buffers m2, and fades the packets that play no part in that.
+/// Marks the delivery of m2 at C, which comes before that of its cause.
+fn effect_before_cause(run: &Events) -> Annotations {
+    let early = run.at(C).containing("m2").deliveries();
+    named_packets(run).label(&early, "m2 before m1").wrong(&early)
+}
+
+/// Names the moment at which C buffers m2.
 fn early_message_held_back(run: &Events) -> Annotations {
-    Annotations::new()
-        .instant(&run.at(C).containing("m2").receipts(), "m2 held back")
-        .fade(&run.sends().containing("m3"))
-        .fade(&run.sends().on_link(B, A))
+    named_packets(run).instant(&run.at(C).containing("m2").receipts(), "m2 held back")
+}
+
+/// Labels each packet with only its message, because section 4.2 comes before the algorithms.
+fn named_packets(run: &Events) -> Annotations {
+    let label = |marks: Annotations, name| marks.label(&run.sends().containing(name), name);
+    ["m1", "m2", "m3"].into_iter().fold(Annotations::new(), label)
 }
 
 /// Spans the time for which a node holds back its own message. The packets that nodes send to

@@ -128,96 +128,74 @@ pub fn told_in_rounds(
 /// Plays the run and draws it.
 pub(super) fn play() -> Played {
     let trace = gossip();
-    let picture = picture(&trace);
+    let picture = picture("gossip", &trace);
     let names = NodeId::all(NODES).map(name).collect();
     let style = Style { names, ..Style::default() };
     Played { trace: trace.text(), style, picture: Some(picture) }
 }
 
 /// Distance between columns. Each column is one round.
-const COLUMN: i32 = 104;
+const COLUMN: i32 = 58;
 /// Distance between the nodes in a column.
-const ROW: i32 = 42;
-const RADIUS: i32 = 13;
+const ROW: i32 = 30;
+const RADIUS: i32 = 12;
+/// Height of the columns' headings.
+const HEADINGS: i32 = 44;
 
-/// Draws a column for each round. Strong lines lead to nodes that receive the message for the first time.
-fn picture(trace: &TraceOf<BestEffortBroadcast<Word>>) -> String {
-    let rounds = told_in_rounds(trace);
-    let most = rounds.iter().map(Vec::len).max().unwrap_or(0) as i32;
-    let (width, height) = (COLUMN * rounds.len() as i32 + 20, ROW * most + 70);
+/// Draws a run among [`NODES`] nodes: a column for each round, with an arrow for the first packet to reach each node,
+/// and a red column for the nodes that no packet reaches. `id` must be unique on the page.
+pub fn picture(id: &str, trace: &TraceOf<BestEffortBroadcast<Word>>) -> String {
+    let mut columns = told_in_rounds(trace);
+    let rounds = columns.len();
+    let told: BTreeSet<_> = columns.iter().flatten().map(|&(node, _)| node).collect();
+    let missed = NodeId::all(NODES).filter(|node| !told.contains(node));
+    columns.push(missed.map(|node| (node, None)).collect());
+    columns.retain(|column| !column.is_empty());
+
+    let most = columns.iter().map(Vec::len).max().unwrap_or(0) as i32;
     let mut places = BTreeMap::new();
-    for (column, round) in (0..).zip(&rounds) {
-        let top = 60 + (most - round.len() as i32) * ROW / 2;
-        for (row, (node, _)) in (0..).zip(round) {
-            // Shift the nodes alternately to the left and right, so that lines within a column are visible.
-            let shift = if row % 2 == 0 { -14 } else { 14 };
-            places.insert(*node, (65 + column * COLUMN + shift, top + row * ROW));
+    let mut shapes = String::new();
+    let mut in_words = Vec::new();
+    for (round, column) in columns.iter().enumerate() {
+        let count = column.len();
+        let (title, size, class) = match round {
+            0 => ("start".to_string(), "1 node".to_string(), "run-note"),
+            _ if round < rounds => (format!("round {round}"), format!("{count} new"), "run-note"),
+            _ => ("missed".to_string(), format!("{count} nodes"), "run-violation"),
+        };
+        let x = COLUMN / 2 + round as i32 * COLUMN;
+        let _ = writeln!(shapes, "<text x=\"{x}\" y=\"18\">{title}</text>");
+        let _ = writeln!(shapes, "<text class=\"run-time\" x=\"{x}\" y=\"35\">{size}</text>");
+        in_words.push(format!("{title}: {size}"));
+        let top = HEADINGS + (most - count as i32 + 1) * ROW / 2;
+        for (row, &(node, by)) in (0..).zip(column) {
+            let y = top + row * ROW;
+            places.insert(node, (x, y));
+            shapes.extend(by.map(|by| arrow(places[&by], (x, y))));
+            let _ = writeln!(
+                shapes,
+                "<circle class=\"{class}\" cx=\"{x}\" cy=\"{y}\" r=\"{RADIUS}\"/><text x=\"{x}\" y=\"{}\">{}</text>",
+                y + 4,
+                name(node)
+            );
         }
     }
-    let mut svg = opening(width, height);
-    for (round, told) in rounds.iter().enumerate() {
-        let x = 65 + round as i32 * COLUMN;
-        let title = if round == 0 { "start".to_string() } else { format!("round {round}") };
-        let _ = writeln!(svg, "<text class=\"run-name\" x=\"{x}\" y=\"18\">{title}</text>");
-        let new = if round == 0 { "1 node".to_string() } else { format!("{} new", told.len()) };
-        let _ = writeln!(svg, "<text class=\"run-time\" x=\"{x}\" y=\"35\">{new}</text>");
-    }
-    let first: BTreeSet<_> =
-        rounds.iter().flatten().filter_map(|(node, by)| Some(((*by)?, *node))).collect();
-    let lines: Vec<_> = picks()
-        .into_iter()
-        .flat_map(|(from, to)| to.into_iter().map(move |to| (from, to)))
-        .collect();
-    for new in [false, true] {
-        for &(from, to) in lines.iter().filter(|line| first.contains(line) == new) {
-            svg += &line(places[&from], places[&to], new);
-        }
-    }
-    for (node, (x, y)) in places {
-        let _ = writeln!(
-            svg,
-            "<circle class=\"run-note\" cx=\"{x}\" cy=\"{y}\" r=\"{RADIUS}\"/><text x=\"{x}\" y=\"{}\">{}</text>",
-            y + 4,
-            name(node)
-        );
-    }
-    svg + "</svg>\n"
-}
-
-fn opening(width: i32, height: i32) -> String {
+    let (width, height) = (COLUMN * columns.len() as i32, HEADINGS + ROW * most + 4);
     format!(
         "<svg class=\"run-svg\" width=\"{width}\" height=\"{height}\" \
-         viewBox=\"0 0 {width} {height}\" role=\"img\" aria-labelledby=\"gossip-title gossip-desc\">\n\
-         <title id=\"gossip-title\">Gossip among {NODES} nodes</title>\n\
-         <desc id=\"gossip-desc\">{}</desc>\n",
-        PICKS.join("; ")
+         viewBox=\"0 0 {width} {height}\" role=\"img\" aria-labelledby=\"{id}-title {id}-desc\">\n\
+         <title id=\"{id}-title\">Gossip among {NODES} nodes</title>\n\
+         <desc id=\"{id}-desc\">{}</desc>\n{shapes}</svg>\n",
+        in_words.join("; ")
     )
 }
 
-/// Draws a line from one node to another. Its head touches the second node's circle.
-fn line((x1, y1): (i32, i32), (x2, y2): (i32, i32), new: bool) -> String {
-    let (dx, dy) = (x2 - x1, y2 - y1);
-    let length = (dx * dx + dy * dy).isqrt().max(1);
-    let at = |far: i32| (x1 + dx * far / length, y1 + dy * far / length);
-    let (start, end) = (at(RADIUS), at(length - RADIUS));
-    let class = if new { "run-arrow" } else { "run-arrow run-quiet run-copy" };
-    let mut svg = format!(
-        "<g class=\"{class}\"><path class=\"run-way\" d=\"M{} {}L{} {}\"/>",
-        start.0, start.1, end.0, end.1
-    );
-    if new {
-        let (bx, by) = at(length - RADIUS - 9);
-        let (sx, sy) = (-dy * 4 / length, dx * 4 / length);
-        let _ = write!(
-            svg,
-            "<path class=\"run-head\" d=\"M{} {}L{} {}L{} {}Z\"/>",
-            end.0,
-            end.1,
-            bx + sx,
-            by + sy,
-            bx - sx,
-            by - sy
-        );
-    }
-    svg + "</g>\n"
+/// Draws an arrow from the right of one node to the left of another, so that it crosses no node.
+fn arrow((x1, y1): (i32, i32), (x2, y2): (i32, i32)) -> String {
+    let (start, tip) = (x1 + RADIUS, x2 - RADIUS);
+    let (base, middle) = (tip - 7, (start + tip - 7) / 2);
+    format!(
+        "<g class=\"run-arrow\"><path class=\"run-way\" d=\"M{start} {y1}C{middle} {y1} {middle} {y2} {base} {y2}\"/>\
+         <path class=\"run-head\" d=\"M{tip} {y2}l-7 -4v8Z\"/></g>\n"
+    )
 }

@@ -28,15 +28,16 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R4.3",
         title: "FIFO broadcast",
-        caption: "Every node delivers A's m1 before A's m3. FIFO broadcast lets C deliver m2 \
-                  before the delayed m1, because they come from different nodes.",
+        caption: "Every node delivers A's m1 before A's m3. But C delivers m2 before its cause m1 \
+                  (red), which FIFO broadcast allows because they come from different nodes.",
         play: || played(&fifo()),
     },
     CourseRun {
         id: "R4.4",
         title: "causal broadcast",
         caption: "Again m2 reaches C before m1, but C holds m2 back until it has delivered m1. \
-                  Since m2 and m3 are concurrent, A and B may deliver them in different orders.",
+                  This time A broadcasts m3 before it has delivered m2, so m2 and m3 are \
+                  concurrent, and A and B may deliver them in different orders.",
         play: || played(&causal()),
     },
     CourseRun {
@@ -73,8 +74,8 @@ pub(super) const RUNS: &[CourseRun] = &[
         id: "R4.9",
         title: "gossip",
         caption: "Each of 30 nodes forwards the message to three others, and in this run it \
-                  reaches them all in five rounds. A dashed line leads to a node that already \
-                  has the message.",
+                  reaches them all in five rounds. The arrows show the first packet to reach each \
+                  node. The other 61 packets reach a node that already has the message.",
         play: gossip::play,
     },
 ];
@@ -182,4 +183,6 @@ pub fn eager() -> TraceOf<ReliableBroadcast<Word>> {
 }
 
 /// R4.9, and functions that tell which node informed which in each round.
-pub use gossip::{FAN_OUT, Heard, NODES, gossip, spread, told_in_rounds};
+pub use gossip::{
+    FAN_OUT, Heard, NODES, gossip, picture as gossip_picture, spread, told_in_rounds,
+};
