@@ -69,7 +69,7 @@ fn direct<M: Value>(n: u32) -> DirectStack<M> {
 fn eager<M: Value>(n: u32) -> EagerStack<M> {
     Eager::new(n).over(link::Direct::new())
 }
-fn unfailing<M: Value>(n: u32) -> Unfailing<M> {
+pub(super) fn unfailing<M: Value>(n: u32) -> Unfailing<M> {
     NobodyCrashes::new().over(direct(n))
 }
 

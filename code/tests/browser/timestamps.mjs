@@ -1,4 +1,4 @@
-// Tests of the diagrams in which the reader types the timestamps: exercises 10 and 12.
+// Tests of the diagrams in which the reader types the timestamps: exercises 10 and 12. The tables of arrivals in 4.3.1 work the same way.
 import assert from "node:assert/strict";
 import { navigationsAfter } from "./clock.mjs";
 import { readFileSync } from "node:fs";
@@ -168,6 +168,31 @@ export async function testTimestamps({ open, test, barriers }) {
         await student.field("A receives m7").fill("");
         await student.check();
         assert.match(await student.note.innerText(), /^\D*depends on “A receives m7 from C”\D*$/, "the empty field’s timestamp is not revealed");
+    });
+
+    await test("arrivals: a table is filled in on a phone, and shows the tests of each row that is right", async () => {
+        const { page, troubles } = await open("ch04-broadcast/4.3-ordering", { width: 390 });
+        await page.getByText("Fill in the tables for other arrivals").click();
+        const form = page.locator(".arrivals.stamps").first();
+        const enter = async (/** @type {string[]} */ entries) => {
+            for (const [at, entry] of entries.entries()) await form.getByRole("textbox").nth(at).fill(entry);
+            await form.getByRole("button", { name: "Check" }).click();
+            return form.getByRole("status").innerText();
+        };
+        assert.doesNotMatch(await form.innerText(), /yes|m1, m2/);
+        const start = ["-", "0,0,0", "m2", "4", "[0, 0, 1]", "2"];
+        assert.equal(await enter([...start, "m2 m1", "1,1,1", "?"]), "7 right (✓), 2 wrong (✗), 3 still to fill in.");
+        assert.match(await form.locator(".stamps-note").innerText(), /in the order of their delivery/);
+        assert.deepEqual((await form.innerText()).match(/m\d(?=:)/g), ["m2", "m4", "m2"]);
+        assert.deepEqual(await barriers(page, ".arrivals"), []);
+        assert.equal(await enter([...start, "m1, m2", "111", "none", "m3", "2 1 1", "–"]), "✓ Every entry is right.");
+        assert.equal(await page.locator(".progress-tick input:checked").count(), 0);
+        const last = page.locator(".arrivals.stamps").last();
+        await last.getByRole("button", { name: "Show the answers" }).click();
+        assert.match(await last.innerText(), /m3, m2/);
+        const overflows = await page.locator(".arrivals .table-wrapper").evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
+        assert.deepEqual(overflows, Array(7).fill(false));
+        assert.deepEqual(troubles, []);
     });
 
     await test("exercise 18: the page checks parts (b) to (d)", async () => {

@@ -1,6 +1,7 @@
 // @ts-check
 // Diagrams with `ask:`, in which the reader types the timestamps. The page has only the causes of each event
 // (code/tools/pages/src/steps/diagrams/spacetime/ask.rs). Each such diagram loads this script.
+// So does a page with tables of arrivals to fill in, whose cells contain the answers (code/tests/broadcast/arrivals.rs).
 /* global path_to_root */
 
 (() => {
@@ -173,10 +174,10 @@
         return made;
     }
 
-    /** Counts the fields by their verdicts. @param {Verdict[]} verdicts */
-    function summary(verdicts) {
+    /** Counts the fields by their verdicts. @param {Verdict[]} verdicts @param {string} noun */
+    function summary(verdicts, noun) {
         const count = (/** @type {Verdict["is"][]} */ ...kinds) => verdicts.filter(({ is }) => kinds.includes(is)).length;
-        if (count("right") === verdicts.length) return "✓ Every timestamp is right.";
+        if (count("right") === verdicts.length) return `✓ Every ${noun} is right.`;
         /** @type {[number, string][]} */
         const counts = [
             [count("right"), "right (✓)"],
@@ -200,43 +201,36 @@
         if (box && !box.checked) box.click();
     }
 
-    /** The fields over a picture, and the note that explains one of them. */
+    /** Fields that are checked together, and the note that explains one of them. */
     class Form {
-        /** @param {Element} figure @param {Element} svg @param {Asked} asked */
-        constructor(figure, svg, asked) {
+        /**
+         * @param {Element} figure the element that will contain the fields
+         * @param {{ check(texts: string[]): Verdict[] }} checker
+         * @param {{ label: string, inputmode: string }[]} asks one for each field
+         * @param {string} noun what the reader types in a field
+         */
+        constructor(figure, checker, asks, noun) {
             this.figure = figure;
-            this.checker = new Checker(asked);
+            this.checker = checker;
+            this.noun = noun;
             /** @type {Verdict[]} */
             this.verdicts = [];
-            const [width, height] = ["width", "height"].map((name) => Number(svg.getAttribute(name)));
-            const { events, isVector, nodes, zero } = this.checker;
-            this.inputs = events.map((_, at) => this.input(at));
-            this.fields = events.map(({ left, width, y }, at) =>
-                element("span", { class: "stamps-field", style: `--left: ${left}; --width: ${width}; --y: ${y}` }, this.inputs[at]));
-            // A field is never taller than the smallest distance between two fields that are above each other.
-            const gaps = events.flatMap((a, at) => events.slice(0, at).filter((b) => Math.abs(a.left - b.left) < a.width).map((b) => a.y - b.y));
+            this.inputs = asks.map(({ label, inputmode }, at) => this.input(at, label, inputmode));
+            this.fields = this.inputs.map((input) => element("span", { class: "stamps-field" }, input));
             this.note = element("p", { class: "stamps-note", hidden: "", "aria-hidden": "true" });
             this.note.addEventListener("click", ({ clientX, clientY }) => {
                 this.explain(-1);
                 // The reader may have aimed at a field behind the note.
                 this.inputs.find((input) => input === document.elementFromPoint(clientX, clientY))?.focus();
             });
-            const style = `--across: ${width}; --down: ${height}; --room: ${Math.min(height, ...gaps)}`;
-            this.sheet = element("div", { class: "stamps-sheet", style }, ...this.fields, this.note);
             this.status = element("span", { role: "status" });
             const button = element("button", { type: "button" }, "Check");
             button.addEventListener("click", () => this.checkAll());
-            const what = isVector ? `vector at its event, with entries for ${listed(nodes)}, as in ${zero.join(",")}` : "timestamp at its event";
-            const help = element("p", { class: "stamps-help" }, `Type each ${what}. Enter checks your answers so far and moves to the next event.`);
-            const box = /** @type {Element} */ (figure.querySelector(".run-box"));
-            box.replaceChildren(svg, this.sheet);
-            box.removeAttribute("tabindex");
-            box.before(help);
-            (figure.querySelector("figcaption") ?? box).after(element("p", { class: "stamps-bar" }, button, this.status));
+            this.bar = element("p", { class: "stamps-bar" }, button, this.status);
+            // On a button, mdBook would take an arrow key to mean that the page should be turned.
+            this.bar.addEventListener("keydown", (event) => event.stopPropagation());
             figure.classList.add("stamps");
-            // On the button, mdBook would take an arrow key to mean that the page should be turned.
-            button.addEventListener("keydown", (event) => event.stopPropagation());
-            this.remember(`stamps ${location.pathname} ${asked.clock} ${events.map(({ says }) => says)}`);
+            this.remember(`stamps ${location.pathname} ${asks.map(({ label }) => label)}`);
         }
 
         /** Keeps the typed text under this key while the tab is open, so that it survives a reload. @param {string} key */
@@ -244,19 +238,15 @@
             try {
                 const saved = (sessionStorage.getItem(key) ?? "").split("\n");
                 this.inputs.forEach((input, at) => (input.value = saved[at] ?? ""));
-                this.sheet.addEventListener("input", () => sessionStorage.setItem(key, this.inputs.map(({ value }) => value).join("\n")));
+                this.figure.addEventListener("input", () => sessionStorage.setItem(key, this.inputs.map(({ value }) => value).join("\n")));
             } catch {
                 // Without browser storage, the fields start empty.
             }
         }
 
-        /** Creates the field of an event. @param {number} at */
-        input(at) {
-            const { events, isVector } = this.checker;
-            const input = element("input", {
-                type: "text", inputmode: isVector ? "decimal" : "numeric", enterkeyhint: "next", autocomplete: "off", spellcheck: "false",
-                "aria-label": `${isVector ? "Vector" : "Lamport"} timestamp of: ${events[at].says}`,
-            });
+        /** @param {number} at @param {string} label @param {string} inputmode */
+        input(at, label, inputmode) {
+            const input = element("input", { type: "text", inputmode, enterkeyhint: "next", autocomplete: "off", spellcheck: "false", "aria-label": label });
             input.addEventListener("focus", () => this.explain(at));
             input.addEventListener("input", () => {
                 // The note stays, because the reader is working from it.
@@ -285,10 +275,8 @@
         /** Marks all fields, and returns the position of the first mistake, or -1. */
         check() {
             this.checker.check(this.inputs.map(({ value }) => value)).forEach((verdict, at) => this.mark(at, verdict));
-            this.status.textContent = summary(this.verdicts);
-            const isSolved = this.verdicts.every(({ is }) => is === "right");
-            this.figure.classList.toggle("stamps-solved", isSolved);
-            if (isSolved) tickExercise(this.figure);
+            this.status.textContent = summary(this.verdicts, this.noun);
+            this.figure.classList.toggle("stamps-solved", this.verdicts.every(({ is }) => is === "right"));
             return this.verdicts.findIndex(({ why }) => why !== "");
         }
 
@@ -312,19 +300,97 @@
             if (!this.note.hidden) this.note.scrollIntoView({ block: "nearest" });
         }
 
-        /** Shows what is wrong with a field, and outlines the fields that it depends on; -1 hides both. @param {number} at */
+        /** Shows what is wrong with a field; -1 hides the note. @param {number} at */
         explain(at) {
             const { is, why } = this.verdicts[at] ?? { is: "empty", why: "" };
-            const causes = is === "wrong" || is === "follows" ? this.checker.events[at].causes : [];
-            this.fields.forEach((field, i) => field.classList.toggle("stamps-cause", causes.includes(i)));
             this.note.hidden = why === "";
             this.note.textContent = why;
             this.note.dataset.is = is;
+        }
+    }
+
+    /** The fields over a picture, one at each event. */
+    class Diagram extends Form {
+        /** @param {Element} figure @param {Element} svg @param {Asked} asked */
+        constructor(figure, svg, asked) {
+            const checker = new Checker(asked);
+            const { events, isVector, nodes, zero } = checker;
+            const [clock, inputmode] = isVector ? ["Vector", "decimal"] : ["Lamport", "numeric"];
+            super(figure, checker, events.map(({ says }) => ({ label: `${clock} timestamp of: ${says}`, inputmode })), "timestamp");
+            this.events = events;
+            const [width, height] = ["width", "height"].map((name) => Number(svg.getAttribute(name)));
+            events.forEach(({ left, width, y }, at) => (this.fields[at].style.cssText = `--left: ${left}; --width: ${width}; --y: ${y}`));
+            // A field is never taller than the smallest distance between two fields that are above each other.
+            const gaps = events.flatMap((a, at) => events.slice(0, at).filter((b) => Math.abs(a.left - b.left) < a.width).map((b) => a.y - b.y));
+            const style = `--across: ${width}; --down: ${height}; --room: ${Math.min(height, ...gaps)}`;
+            this.sheet = element("div", { class: "stamps-sheet", style }, ...this.fields, this.note);
+            const what = isVector ? `vector at its event, with entries for ${listed(nodes)}, as in ${zero.join(",")}` : "timestamp at its event";
+            const help = element("p", { class: "stamps-help" }, `Type each ${what}. Enter checks your answers so far and moves to the next event.`);
+            const box = /** @type {Element} */ (figure.querySelector(".run-box"));
+            box.replaceChildren(svg, this.sheet);
+            box.removeAttribute("tabindex");
+            box.before(help);
+            (figure.querySelector("figcaption") ?? box).after(this.bar);
+        }
+
+        check() {
+            const first = super.check();
+            if (this.figure.matches(".stamps-solved")) tickExercise(this.figure);
+            return first;
+        }
+
+        /** Also outlines the fields that this one depends on. @param {number} at */
+        explain(at) {
+            super.explain(at);
+            const is = this.verdicts[at]?.is;
+            const causes = is === "wrong" || is === "follows" ? this.events[at].causes : [];
+            this.fields.forEach((field, i) => field.classList.toggle("stamps-cause", causes.includes(i)));
             // The note is below the field, so it covers none of the event's causes. The picture grows if the note needs room.
-            const { left, y } = this.checker.events[at] ?? { left: 0, y: 0 };
+            const { left, y } = this.events[at] ?? { left: 0, y: 0 };
             this.note.style.cssText = `--left: ${left}; --y: ${y}`;
             const overhang = this.note.offsetTop + this.note.offsetHeight - this.sheet.offsetHeight;
             this.sheet.style.marginBottom = `${this.note.hidden ? 0 : Math.max(0, overhang)}px`;
+        }
+    }
+
+    /** The advice for a wrong entry in a table of arrivals, by the heading of its column. @type {Record<string, string>} */
+    const ADVICE = {
+        "C delivers": "Apply the test to the buffer, and again after each delivery. List the messages in the order of their delivery.",
+        "delivered is now": "For each of A, B and C, count the messages that C has delivered so far which arrived from that node.",
+        "heard is now": "For each of A, B and C, give the latest timestamp that C has received from that node, or 0 if there is none.",
+        "buffer is now": "The buffer contains every message that has arrived and has not been delivered.",
+    };
+
+    /** Compares an entry of a table with its answer. @param {string} text @param {{ column: string, answer: string }} cell @returns {Verdict} */
+    function compare(text, { column, answer }) {
+        const typed = text.normalize("NFKC").trim();
+        if (typed === "") return { is: "empty", why: "" };
+        // Every number in these tables has one digit, so the reader needs neither the letter m nor commas.
+        const [theirs, right] = [typed, answer].map((entry) => [...(entry.match(/\d/g) ?? [])]);
+        if (theirs.length === 0 && !/^([-–—∅]|none|nothing|empty|\{\}|\[\])$/i.test(typed)) {
+            return { is: "unreadable", why: "Type messages as in m1, m2, a vector as in 0,0,0, and a dash for no message." };
+        }
+        if (column.startsWith("buffer")) for (const digits of [theirs, right]) digits.sort();
+        return theirs.join() === right.join() ? { is: "right", why: "" } : { is: "wrong", why: ADVICE[column] };
+    }
+
+    /** The fields in a table of arrivals. The tests of a row appear once its entries are right. */
+    class Table extends Form {
+        /** @param {Element} figure @param {HTMLTableElement} table */
+        constructor(figure, table) {
+            const cells = [...table.tBodies].flatMap(({ rows: [arrival, row] }) => [...row.cells].slice(1).map((cell) => {
+                const column = table.rows[0].cells[cell.cellIndex].textContent;
+                return { cell, column, answer: cell.textContent, label: `${arrival.textContent}: ${column}`, inputmode: "text" };
+            }));
+            super(figure, { check: (texts) => texts.map((text, at) => compare(text, cells[at])) }, cells, "entry");
+            cells.forEach(({ cell }, at) => cell.replaceChildren(element("span", { class: "stamps-answer" }, cells[at].answer), this.fields[at]));
+            const reveal = element("button", { type: "button", "aria-pressed": "false" }, "Show the answers");
+            reveal.addEventListener("click", () => (reveal.ariaPressed = String(figure.classList.toggle("stamps-revealed"))));
+            this.status.before(reveal);
+            // This class supplies the colours.
+            figure.classList.add("run");
+            figure.prepend(element("p", { class: "stamps-help" }, "Type a dash for no message. A row shows its tests once it is right."));
+            figure.append(this.note, this.bar);
         }
     }
 
@@ -334,7 +400,11 @@
         for (const template of document.querySelectorAll(/** @type {"template"} */ ("figure.run > template[data-ask]"))) {
             const [figure, svg] = [template.parentElement, template.content.querySelector("svg")];
             template.remove();
-            if (figure && svg) new Form(figure, svg, JSON.parse(template.dataset.ask ?? ""));
+            if (figure && svg) new Diagram(figure, svg, JSON.parse(template.dataset.ask ?? ""));
+        }
+        for (const figure of document.querySelectorAll(".arrivals-ask:not(.stamps)")) {
+            const table = figure.querySelector("table");
+            if (table) new Table(figure, table);
         }
     });
     document.head.append(style);
