@@ -333,13 +333,14 @@
             (figure.querySelector("figcaption") ?? box).after(this.bar);
         }
 
+        /** @override */
         check() {
             const first = super.check();
             if (this.figure.matches(".stamps-solved")) tickExercise(this.figure);
             return first;
         }
 
-        /** Also outlines the fields that this one depends on. @param {number} at */
+        /** Also outlines the fields that this one depends on. @param {number} at @override */
         explain(at) {
             super.explain(at);
             const is = this.verdicts[at]?.is;
