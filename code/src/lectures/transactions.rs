@@ -31,7 +31,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.7",
         title: "how a clock's uncertainty grows",
-        caption: "The bound grows by the assumed drift of 200 ppm, and drops at each synchronisation. This clock drifts by only 60 ppm, so its actual error stays below the bound.",
+        caption: "The uncertainty, or error bound, grows by the assumed drift of 200 ppm, and drops at each synchronisation. This clock drifts by only 60 ppm, so its actual error stays below the bound.",
         play: || {
             let trace = sawtooth();
             let picture = Some(uncertainty(&trace).inline("R8.7-plot"));

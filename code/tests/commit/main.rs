@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
 mod checks;
+mod conditions;
 mod crashes;
 mod doubts;
 mod leases;

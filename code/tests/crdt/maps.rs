@@ -43,6 +43,17 @@ fn merging_is_commutative_associative_and_idempotent() {
 }
 
 #[test]
+fn a_write_reaches_the_other_replica_only_if_it_beats_the_old_state() {
+    let state = |time, value| Values::from([('x', ((time, NodeId(0)), value))]);
+    let old = state(5, "old");
+    for (time, converges) in [(3, false), (6, true)] {
+        let at_writer = state(time, "new");
+        let at_other = merge(old.clone(), at_writer.clone());
+        assert_eq!(at_other == at_writer, converges);
+    }
+}
+
+#[test]
 fn a_repeated_value_replaces_the_others() {
     assert_last_sets_win(&OperationMap::new().over(unfailing(3)));
     assert_last_sets_win(&StateMap::new().over(unfailing(3)));

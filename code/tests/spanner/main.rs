@@ -8,4 +8,5 @@ mod checks;
 mod clocks;
 mod places;
 mod runs;
+mod snapshots;
 mod waiting;

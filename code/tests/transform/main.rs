@@ -4,5 +4,6 @@
 
 mod checks;
 mod false_tie;
+mod fifo;
 mod pairs;
 mod three_edits;

@@ -34,8 +34,7 @@
 ANCHOR: pseudocode
 initially
     replicas ← {}                -- replicas[tx]: its participants
-    commit_votes[tx] ← {} for every tx   -- whose first vote was yes
-    decided ← {}
+    decided ← {}                 -- the transactions that have ended
 
 on request to commit tx with participants nodes     -- at the client
     send Prepare(tx, nodes) to each of nodes
@@ -49,18 +48,27 @@ on suspecting node
         vote(tx, node, false)    -- on its behalf
 
 function vote(tx, voter, yes)    -- voter: whose vote it counts as
-    broadcast Vote(tx, voter, yes) to replicas[tx] by total order broadcast
+    broadcast Vote(tx, replicas[tx], voter, yes) by total order broadcast
+ANCHOR_END: pseudocode
 
-on delivering Vote(tx, voter, yes) by total order broadcast
+ANCHOR: pseudocode_count
+initially
+    commit_votes[tx] ← {} for every tx   -- whose first vote was yes
+
+on delivering Vote(tx, nodes, voter, yes) by total order broadcast
     is_first ← voter is in replicas[tx], but not in commit_votes[tx]
     if is_first, and tx is not in decided
         if yes
             add voter to commit_votes[tx]
             if commit_votes[tx] = replicas[tx]
-                add tx to decided, and commit it
+                end(tx, Commit)
         else
-            add tx to decided, and abort it
-ANCHOR_END: pseudocode
+            end(tx, Abort)
+
+function end(tx, outcome)
+    add tx to decided
+    commit or abort tx, and release its locks
+ANCHOR_END: pseudocode_count
 
 ANCHOR: pseudocode_early
 initially
@@ -79,7 +87,7 @@ function on_suspect(node)        -- for every suspicion
 function on_vote(tx, nodes, voter, yes)   -- nodes: the voter's replicas[tx]
     if me is in nodes
         on_prepare(tx, nodes)    -- the vote may overtake the Prepare
-        handle Vote(tx, voter, yes) as above
+        handle the Vote as above
 ANCHOR_END: pseudocode_early
 */
 
@@ -145,9 +153,16 @@ impl FaultTolerantCommit {
     }
 
     // ANCHOR: handlers
+    /// At the client: asks every participant to prepare.
+    fn ask(tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
+        for &node in nodes {
+            ctx.send(node, Packet::Prepare(tx, nodes.clone()));
+        }
+    }
+
     /// Casts this node's own vote.
-    fn prepare(&mut self, tx: Transaction, replicas: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
-        self.replicas.insert(tx, replicas.clone());
+    fn prepare(&mut self, tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
+        self.replicas.insert(tx, nodes.clone());
         let yes = self.workspace.can_commit(tx);
         if yes {
             ctx.indicate(CommitEvent::Ready(tx));
@@ -168,10 +183,12 @@ impl FaultTolerantCommit {
     fn vote(&self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
         ctx.broadcast(Vote { tx, replicas: self.replicas[&tx].clone(), of: voter, yes });
     }
+    // ANCHOR_END: handlers
 
+    // ANCHOR: count
     /// Counts a vote that the broadcast delivers, if it is the first vote of its participant.
-    fn count(&mut self, vote: Vote, ctx: &mut Context<Self>) {
-        let Vote { tx, replicas, of: voter, yes } = vote;
+    fn count(&mut self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
+        let replicas = &self.replicas[&tx];
         let commit_votes = self.commit_votes.entry(tx).or_default();
         let is_first = replicas.contains(&voter) && !commit_votes.contains(&voter);
         if !is_first || self.decided.contains(&tx) {
@@ -179,7 +196,7 @@ impl FaultTolerantCommit {
         }
         if yes {
             commit_votes.insert(voter);
-            if *commit_votes == replicas {
+            if commit_votes == replicas {
                 self.end(tx, Outcome::Commit, ctx);
             }
         } else {
@@ -193,21 +210,16 @@ impl FaultTolerantCommit {
         self.workspace.release(tx);
         ctx.indicate(CommitEvent::Ended(tx, outcome));
     }
-    // ANCHOR_END: handlers
+    // ANCHOR_END: count
 
     // ANCHOR: early
     /// Prepares a transaction when this node first hears of it, and acts on earlier suspicions.
-    fn on_prepare(
-        &mut self,
-        tx: Transaction,
-        replicas: &BTreeSet<NodeId>,
-        ctx: &mut Context<Self>,
-    ) {
+    fn on_prepare(&mut self, tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
         if self.replicas.contains_key(&tx) {
             return;
         }
-        self.prepare(tx, replicas, ctx);
-        for &node in self.suspected.intersection(replicas) {
+        self.prepare(tx, nodes, ctx);
+        for &node in self.suspected.intersection(nodes) {
             self.vote(tx, node, false, ctx);
         }
     }
@@ -224,7 +236,7 @@ impl FaultTolerantCommit {
             return;
         }
         self.on_prepare(vote.tx, &vote.replicas, ctx);
-        self.count(vote, ctx);
+        self.count(vote.tx, vote.of, vote.yes, ctx);
     }
     // ANCHOR_END: early
 }
@@ -246,10 +258,8 @@ impl Layer for FaultTolerantCommit {
                 }
             }
             CommitRequest::Commit(tx) => {
-                let replicas = self.participants.remove(&tx).unwrap_or_default();
-                for &node in &replicas {
-                    ctx.send(node, Packet::Prepare(tx, replicas.clone()));
-                }
+                let nodes = self.participants.remove(&tx).unwrap_or_default();
+                Self::ask(tx, &nodes, ctx);
             }
         }
     }

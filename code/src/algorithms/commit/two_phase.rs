@@ -60,9 +60,6 @@ on receiving Vote(tx, yes) from sender, if tx is undecided
     else
         decide(tx, Abort)
 
-on timeout of Votes(tx), if tx is undecided
-    decide(tx, Abort)
-
 function decide(tx, outcome)
     store log[tx].outcome ← outcome    -- before any node learns it
     tell(tx)
@@ -72,13 +69,17 @@ function tell(tx)                -- phase 2; also on timeout of Acks(tx)
         send Decision(tx, log[tx].outcome) to each node in it
         start timer Acks(tx)
 
+on timeout of Votes(tx), if tx is undecided
+    decide(tx, Abort)
+
 on receiving Ack(tx) from sender
     store log[tx].waiting ← log[tx].waiting without sender
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_recovery
-on recovery                      -- at the coordinator
-    for each tx in log
+on recovery
+    workspace ← ready            -- a participant takes its locks again
+    for each tx in log           -- at the coordinator
         if log[tx].outcome = none
             decide(tx, Abort)
         else
@@ -92,13 +93,6 @@ initially, on stable storage
     ended ← {}                   -- ended[tx]: its outcome
 initially
     workspace ← {}               -- pending writes, whose keys are locked
-
-on receiving Work(tx, writes), if tx is in neither ready nor ended
-    for each other that has held one of the keys for 2 s or more
-        if other is not in ready           -- its client may have crashed
-            remove other from workspace
-    if no other transaction has locked any of the keys
-        workspace[tx] ← writes
 
 on receiving Prepare(tx), if tx is in neither ready nor ended
     if tx is in workspace
@@ -115,10 +109,19 @@ on receiving Decision(tx, outcome)
         store ended[tx] ← outcome
         remove tx from ready and workspace     -- releases the locks
     send Ack(tx) to coordinator
-
-on recovery
-    workspace ← ready            -- takes the locks again
 ANCHOR_END: pseudocode_participant
+
+ANCHOR: pseudocode_work
+on receiving Work(tx, writes), if tx is in neither ready nor ended
+    for each holder of a lock on one of the keys
+        if its lock has expired, and holder is not in ready
+            remove holder from workspace
+    execute(tx, writes)
+
+function execute(tx, writes)
+    if no other transaction has locked any of the keys
+        workspace[tx] ← writes
+ANCHOR_END: pseudocode_work
 */
 
 use crate::commit::Workspace;
@@ -369,6 +372,7 @@ impl Layer for TwoPhaseCommit {
         }
     }
 
+    // ANCHOR: recovery
     /// A participant reports again which transactions it is in doubt about, and which are over. A
     /// coordinator repeats its decisions, and aborts each transaction that it had not decided.
     fn on_recovery(fresh: Self, kept: CommitState, ctx: &mut Context<Self>) -> Self {
@@ -380,7 +384,6 @@ impl Layer for TwoPhaseCommit {
         for (&tx, &outcome) in &node.kept.ended {
             ctx.indicate(CommitEvent::WasOver(tx, outcome));
         }
-        // ANCHOR: unfinished
         // Each decision is stored before it is sent. Earlier packets of this loop are about other
         // transactions.
         for (tx, (_, outcome)) in node.kept.log.clone() {
@@ -389,9 +392,9 @@ impl Layer for TwoPhaseCommit {
                 None => node.decide(tx, Outcome::Abort, ctx),
             }
         }
-        // ANCHOR_END: unfinished
         node
     }
+    // ANCHOR_END: recovery
 }
 
 impl Stable for CommitState {

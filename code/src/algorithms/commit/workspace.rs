@@ -59,16 +59,8 @@ impl Workspace {
     }
 
     // ANCHOR: workspace
-    /// Locks the keys of a transaction and notes its writes, unless one of the keys is locked.
-    pub fn execute(&mut self, tx: Transaction, writes: Vec<Write>) {
-        let free = |write: &Write| self.holder(write.key).is_none_or(|holder| holder == tx);
-        if writes.iter().all(free) {
-            self.writes.insert(tx, writes);
-        }
-    }
-
-    /// Like `execute`, but first discards each transaction in the way whose [`LEASE`] has expired,
-    /// because its client may have crashed. Only those that are `prepared` must keep their locks.
+    /// Executes a transaction, after discarding each one in its way whose [`LEASE`] has expired.
+    /// A transaction that is `prepared` keeps its locks, because this node has voted yes on it.
     pub fn execute_at(
         &mut self,
         now: Time,
@@ -76,11 +68,11 @@ impl Workspace {
         writes: Vec<Write>,
         prepared: impl Fn(Transaction) -> bool,
     ) {
-        self.refuse_reuse(tx, &writes);
+        self.refuse_reuse(tx, &writes); // Panics if two transactions have the same number.
         for write in &writes {
-            if let Some(holder) = self.holder(write.key).filter(|&holder| !prepared(holder))
-                && self.locked_at.get(&holder).is_some_and(|&at| at + LEASE <= now)
-            {
+            let Some(holder) = self.holder(write.key) else { continue };
+            let has_expired = self.locked_at.get(&holder).is_some_and(|&at| at + LEASE <= now);
+            if has_expired && !prepared(holder) {
                 self.release(holder);
             }
         }
@@ -89,6 +81,15 @@ impl Workspace {
             self.locked_at.entry(tx).or_insert(now);
         }
     }
+
+    /// Locks the keys of a transaction and notes its writes, unless one of the keys is locked.
+    pub fn execute(&mut self, tx: Transaction, writes: Vec<Write>) {
+        let free = |write: &Write| self.holder(write.key).is_none_or(|holder| holder == tx);
+        if writes.iter().all(free) {
+            self.writes.insert(tx, writes);
+        }
+    }
+    // ANCHOR_END: workspace
 
     /// Whether the transaction can commit here. It cannot if its writes are missing: the request was
     /// lost, a crash has erased it, a key was locked, or the transaction was discarded.
@@ -101,7 +102,6 @@ impl Workspace {
         self.writes.remove(&tx);
         self.locked_at.remove(&tx);
     }
-    // ANCHOR_END: workspace
 
     /// The writes of the transaction.
     pub fn writes(&self, tx: Transaction) -> Vec<Write> {

@@ -29,28 +29,30 @@ initially
     elements ← a tree with only a root, the beginning of the text
     inserted ← 0
 
-function order()                  -- the text, including its tombstones
-    return the elements, each after its left subtrees and before its
-        right subtrees, with siblings on one side sorted by id
-
 on request to insert value at index
-    id ← (me, inserted)
-    inserted ← inserted + 1
     before ← the visible character at index − 1, or the root if index = 0
-    if before has no right child
-        broadcast Insert(id, before, Right, value) by causal broadcast
-    else
-        parent ← the element that follows before in order()
-        broadcast Insert(id, parent, Left, value) by causal broadcast
+    broadcast hang(before, value) by causal broadcast
 
 on request to delete the character at index
     broadcast Delete(the id of that character) by causal broadcast
+
+function hang(before, value)
+    id ← (me, inserted)
+    inserted ← inserted + 1
+    if before has no right child
+        return Insert(id, before, Right, value)
+    parent ← the element that follows before in order()
+    return Insert(id, parent, Left, value)
 
 on delivering Insert(id, parent, side, value) by causal broadcast
     add (id, value) to elements, as a child on that side of parent
 
 on delivering Delete(id) by causal broadcast
     elements[id].value ← none     -- a tombstone
+
+function order()                  -- the text, including its tombstones
+    return the elements, each after its left subtrees and before its
+        right subtrees, with siblings on one side sorted by id
 ANCHOR_END: pseudocode
 */
 
@@ -153,18 +155,17 @@ impl Fugue {
     /// Translates an edit at an index into a change that uses names, if the index exists.
     pub fn change(&mut self, edit: Edit, me: NodeId) -> Option<TreeChange> {
         let order = self.order();
-        // The places of the characters that are not deleted.
-        let shown = |place: &usize| self.elements[&order[*place]].value.is_some();
-        let mut shown = (0..order.len()).filter(shown);
         match edit {
-            Edit::Delete { index } => {
-                let id = order[shown.nth(index.try_into().ok()?)?]?;
-                Some(TreeChange::Delete { id })
-            }
-            Edit::Insert { index: 0, value } => Some(self.hang(&order, 0, value, me)),
             Edit::Insert { index, value } => {
-                let before = shown.nth((index - 1).try_into().ok()?)?;
+                // The root is at place 0.
+                let before = if index == 0 { 0 } else { self.place(&order, index - 1)? };
                 Some(self.hang(&order, before, value, me))
+            }
+
+            Edit::Delete { index } => {
+                let place = self.place(&order, index)?;
+                let id = order[place]?;
+                Some(TreeChange::Delete { id })
             }
         }
     }
@@ -199,6 +200,13 @@ impl Fugue {
         }
     }
     // ANCHOR_END: apply
+
+    /// Returns the place in `order` of the visible character at `index`.
+    fn place(&self, order: &[Option<Id>], index: u64) -> Option<usize> {
+        let index = usize::try_from(index).ok()?;
+        let is_visible = |&place: &usize| self.elements[&order[place]].value.is_some();
+        (0..order.len()).filter(is_visible).nth(index)
+    }
 
     /// Returns the names of all characters in order, by reading the tree from left to right.
     fn order(&self) -> Vec<Option<Id>> {

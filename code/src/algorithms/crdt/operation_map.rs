@@ -90,6 +90,7 @@ impl<K: Value + Ord, V: Value> Layer for OperationMap<K, V> {
         match request {
             // A node reads its own copy.
             MapRequest::Read { key } => self.tell(key, ctx),
+
             // It broadcasts each new value, with a timestamp that no other update has.
             MapRequest::Set { key, value } => {
                 self.clock += 1;

@@ -99,6 +99,7 @@ impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
         match request {
             // A node reads its own copy.
             MapRequest::Read { key } => self.tell(key, ctx),
+
             // It changes its own copy at once, and then broadcasts all of it.
             MapRequest::Set { key, value } => {
                 self.clock += 1;
@@ -114,11 +115,10 @@ impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Values<K, V>>, ctx: &mut Context<Self>) {
         let before = self.values.clone();
         self.values = merge(before.clone(), msg);
+        // The next write must beat every value that this node holds.
         let latest = self.values.values().map(|((time, _), _)| *time).max();
         self.clock = self.clock.max(latest.unwrap_or(0));
-        for key in self.values.keys().filter(|key| self.values.get(key) != before.get(key)) {
-            self.tell(key.clone(), ctx);
-        }
+        self.tell_changes(&before, ctx);
     }
     // ANCHOR_END: handlers
 
@@ -129,6 +129,15 @@ impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
 }
 
 impl<K: Value + Ord, V: Value> StateMap<K, V> {
+    /// Tells the application each value that differs from the state `before`.
+    fn tell_changes(&self, before: &Values<K, V>, ctx: &mut Context<Self>) {
+        for (key, entry) in &self.values {
+            if before.get(key) != Some(entry) {
+                self.tell(key.clone(), ctx);
+            }
+        }
+    }
+
     /// Tells the application the value of the key.
     fn tell(&self, key: K, ctx: &mut Context<Self>) {
         let value = self.values.get(&key).map(|(_, value)| value.clone());

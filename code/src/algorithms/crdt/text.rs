@@ -125,10 +125,13 @@ impl Text {
         }
         holding
     }
-    /// Returns the text.
+    // ANCHOR: read
+    /// Returns the text, without the two marks.
     pub fn text(&self) -> String {
-        self.chars.iter().skip(1).take(self.chars.len() - 2).map(|(_, value)| value).collect()
+        let without_marks = self.chars.iter().skip(1).take(self.chars.len() - 2);
+        without_marks.map(|(_, value)| value).collect()
     }
+    // ANCHOR_END: read
     /// Returns the characters with their positions, and the two marks.
     pub fn chars(&self) -> impl Iterator<Item = &(Position, char)> {
         self.chars.iter()
@@ -145,17 +148,19 @@ impl Layer for Text {
     // ANCHOR: request
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         match edit {
-            // The new character goes halfway between its neighbours, and its tag names this node.
             Edit::Insert { index, value } => {
                 let Some([before, after]) = self.neighbours(index) else { return };
+                // The tag is this node's name and a counter, so that no position is reused.
                 let tag = self.new_tag(ctx.me);
+                // The midpoint, with a further level if the neighbours have the same number.
                 let position = between(&before, &after, tag);
                 ctx.broadcast(TextChange::Insert(position, value));
             }
-            // A deletion names the position of the character.
+
             Edit::Delete { index } => {
                 let Some([_, position]) = self.neighbours(index) else { return };
-                if position != [(Fraction::one(), None)] {
+                let is_end_mark = position == [(Fraction::one(), None)];
+                if !is_end_mark {
                     ctx.broadcast(TextChange::Delete(position));
                 }
             }

@@ -33,44 +33,44 @@
 ANCHOR: pseudocode
 initially
     committing ← none     -- the update that is in its commit wait
+    last ← 0              -- the greatest timestamp used at this node
 
 when an update holds its locks and is ready to commit
     (earliest, latest) ← now()              -- TrueTime
-    committing ← (update, latest)           -- latest is its timestamp
-    start timer Waited for latest − earliest
+    at ← take_timestamp(latest)
+    committing ← (update, at)
+    wait_out(at − earliest)
+
+function take_timestamp(latest)
+    last ← max(latest, last + 1)            -- normally latest
+    return last
+
+function wait_out(width)
+    start timer Waited for (width + 1) × 1.001
 
 on timeout of Waited
     (update, at) ← committing
+    committing ← none
     write(at, the writes of update)         -- they become visible
     tell the client that update has committed
-    committing ← none, and release the locks
+    release_lock()
 ANCHOR_END: pseudocode
 
-ANCHOR: pseudocode_details
+ANCHOR: pseudocode_read
 initially
-    queue ← []            -- updates that are waiting for the node's lock
-    last ← 0              -- the greatest timestamp used at this node
-    parked ← []           -- snapshot reads that are waiting for a commit
+    parked ← []           -- reads that are waiting for a commit
 
-on request to update      -- aborts unless all its keys are mine
-    append the update to queue
-    prepare()
-
-function prepare()
-    if committing = none and queue is not empty
-        remove the first update from queue: it is ready to commit
-
-function take_timestamp(latest)
-    last ← max(latest, last + 1)
-    return last
-
-function wait_out(width)  -- width: the timestamp − earliest
-    start timer Waited for (width + 1) × 1.001
+on receiving Read(op, at, keys) from reader
+    last ← max(last, at)                    -- rule 1
+    if committing ≠ none and its timestamp ≤ at
+        add this Read to parked             -- rule 2
+    else
+        send Answer(op, read(at, keys)) to reader
 
 function release_lock()
     empty parked, and handle each Read that was in it again
-    prepare()
-ANCHOR_END: pseudocode_details
+    let the next update take the lock
+ANCHOR_END: pseudocode_read
 
 ANCHOR: pseudocode_snapshot
 initially
@@ -82,13 +82,6 @@ on request op to read a snapshot of keys
     reading[op] ← (at, {})        -- without keys, it returns at once
     for each node that stores some of keys
         send Read(op, at, those keys) to node
-
-on receiving Read(op, at, keys) from reader
-    last ← max(last, at)          -- later updates get greater timestamps
-    if committing ≠ none and its timestamp ≤ at
-        add this Read, with its reader, to parked
-    else
-        send Answer(op, read(at, keys)) to reader
 
 on receiving Answer(op, values) from any node
     add values to reading[op]
@@ -177,6 +170,19 @@ impl CommitWait {
         Self::wait_out(at - earliest, ctx);
     }
 
+    /// Returns `latest`, or the next unused timestamp if this node has already got that far.
+    fn take_timestamp(&mut self, latest: Time) -> Time {
+        self.last = latest.max(self.last + 1);
+        self.last
+    }
+
+    /// Sets the timer for a tick more than `width`, plus 0.1% in case the timer runs fast.
+    fn wait_out(width: Time, ctx: &mut Context<Self>) {
+        let wait = width + 1;
+        let wait = wait + wait / 1_000;
+        ctx.set_timer(Waited, wait..wait + 1);
+    }
+
     /// Commits the update when the wait is over: its writes become visible.
     fn commit(&mut self, ctx: &mut Context<Self>) {
         let Some((update, at, read)) = self.committing.take() else { return };
@@ -186,7 +192,29 @@ impl CommitWait {
     }
     // ANCHOR_END: update
 
-    // ANCHOR: details
+    // ANCHOR: read
+    /// Answers a snapshot's question for the values of some keys at the time `question.at`.
+    fn on_read(&mut self, reader: NodeId, question: Question, ctx: &mut Context<Self>) {
+        // Rule 1: later updates get greater timestamps.
+        self.last = self.last.max(question.at);
+        // Rule 2: an update that belongs in the snapshot must commit first.
+        if self.committing.as_ref().is_some_and(|(_, at, _)| *at <= question.at) {
+            self.parked.push((reader, question));
+            return;
+        }
+        let values = self.versions.read(question.at, question.keys);
+        ctx.send(reader, Packet::Answer(question.op, values));
+    }
+
+    /// Resumes the reads that have waited for a commit, and then starts the next update.
+    fn release_lock(&mut self, ctx: &mut Context<Self>) {
+        for (reader, question) in std::mem::take(&mut self.parked) {
+            self.on_read(reader, question, ctx);
+        }
+        self.prepare(ctx);
+    }
+    // ANCHOR_END: read
+
     /// Gives the lock to the next update, if it is free.
     fn prepare(&mut self, ctx: &mut Context<Self>) {
         if self.committing.is_some() {
@@ -195,28 +223,6 @@ impl CommitWait {
         let Some(update) = self.queue.pop_front() else { return };
         self.start_commit_wait(update, ctx);
     }
-
-    /// Returns `latest`, or the next unused timestamp if this node has already got that far.
-    fn take_timestamp(&mut self, latest: Time) -> Time {
-        self.last = latest.max(self.last + 1);
-        self.last
-    }
-
-    /// Sets the timer for a tick more than `width`, with a margin for a clock that runs fast.
-    fn wait_out(width: Time, ctx: &mut Context<Self>) {
-        let wait = width + 1;
-        let wait = wait + wait / 1_000;
-        ctx.set_timer(Waited, wait..wait + 1);
-    }
-
-    /// Lets the reads and the next update proceed that have waited for a commit.
-    fn release_lock(&mut self, ctx: &mut Context<Self>) {
-        for (reader, question) in std::mem::take(&mut self.parked) {
-            self.on_read(reader, question, ctx);
-        }
-        self.prepare(ctx);
-    }
-    // ANCHOR_END: details
 
     // ANCHOR: snapshot
     /// A client asks for a snapshot, of the present if it names no other time.
@@ -229,6 +235,7 @@ impl CommitWait {
     ) {
         let at = at.unwrap_or(ctx.clock().latest);
         if at > ctx.clock().latest {
+            // `resume` calls this function again when the time has come.
             self.future.insert((at, op), keys);
             return self.resume(ctx);
         }
@@ -243,6 +250,18 @@ impl CommitWait {
         self.on_answer(op, Read::new(), ctx); // A snapshot without keys is already complete.
     }
 
+    /// A node has answered. The snapshot is complete when all keys have a value.
+    fn on_answer(&mut self, op: OpId, values: Read, ctx: &mut Context<Self>) {
+        let Some((_, read, how_many)) = self.reading.get_mut(&op) else { return };
+        read.extend(values);
+        if read.len() == *how_many
+            && let Some((at, read, _)) = self.reading.remove(&op)
+        {
+            ctx.indicate(Return { op, result: TxResult::Committed { at, read } });
+        }
+    }
+    // ANCHOR_END: snapshot
+
     /// Begins the snapshots whose time has come, and sets the timer for the next one, unless a
     /// commit wait is using it.
     fn resume(&mut self, ctx: &mut Context<Self>) {
@@ -255,30 +274,6 @@ impl CommitWait {
             ctx.set_timer(Waited, at - now..at - now + 1);
         }
     }
-
-    /// A reader asks for a snapshot. From now on, updates get greater timestamps. An update that
-    /// already has an earlier one must end first.
-    fn on_read(&mut self, reader: NodeId, question: Question, ctx: &mut Context<Self>) {
-        self.last = self.last.max(question.at);
-        if self.committing.as_ref().is_some_and(|(_, at, _)| *at <= question.at) {
-            self.parked.push((reader, question));
-            return;
-        }
-        let values = self.versions.read(question.at, question.keys);
-        ctx.send(reader, Packet::Answer(question.op, values));
-    }
-
-    /// A node has answered. The snapshot is complete when all keys have a value.
-    fn on_answer(&mut self, op: OpId, values: Read, ctx: &mut Context<Self>) {
-        let Some((_, read, how_many)) = self.reading.get_mut(&op) else { return };
-        read.extend(values);
-        if read.len() == *how_many
-            && let Some((at, read, _)) = self.reading.remove(&op)
-        {
-            ctx.indicate(Return { op, result: TxResult::Committed { at, read } });
-        }
-    }
-    // ANCHOR_END: snapshot
 }
 
 impl Layer for CommitWait {

@@ -47,9 +47,13 @@ on delivering Lock(tx, reads, writes) by the shard's total order broadcast
 
 function grant()                  -- runs after every command
     for each tx in state Waits, oldest first
-        if all others that conflict with tx are younger and in state Waits
+        if not must_wait(tx)
             parts[tx].state ← Holds
             report Locked(tx, the newest values of parts[tx].reads)
+
+function must_wait(tx)
+    return whether tx conflicts with a transaction
+        that is older, or is not in state Waits
 ANCHOR_END: pseudocode_locks
 
 ANCHOR: pseudocode_commit
@@ -81,14 +85,14 @@ on request op to update(reads, writes)
 -- The reports come from my own replicas, and count if tx is in updates.
 on Locked(tx, values) from all shards of tx
     broadcast Prepare(tx, now().latest) in each of them
+ANCHOR_END: pseudocode_coordinator
 
+ANCHOR: pseudocode_vote
 on Vote(tx, a timestamp) from all shards of tx
     (earliest, latest) ← now()
     updates[tx].at ← max(latest, the timestamps of the votes)
     start timer Waited(tx) for (updates[tx].at + 1 − earliest) × 1.001
-
-on timeout of Waited(tx)
-    broadcast End(tx, updates[tx].at) in each shard of tx
+    when it expires, broadcast End(tx, updates[tx].at) in each shard of tx
 
 on Ended(tx) from all shards of tx
     return Committed(updates[tx].at, the values read) to the client
@@ -97,7 +101,7 @@ on Ended(tx) from all shards of tx
 on Wounded(tx) or Vote(tx, none) from any shard
     broadcast End(tx, none) in each shard of tx
     remove tx from updates, and return Aborted to the client
-ANCHOR_END: pseudocode_coordinator
+ANCHOR_END: pseudocode_vote
 
 ANCHOR: pseudocode_snapshot
 initially
@@ -109,9 +113,6 @@ on request op to read a snapshot of keys
     broadcast Pass(at) in each shard of keys where my replica has last < at
     snapshots[op] ← (at, keys)
 
-on delivering Pass(at) by the shard's total order broadcast
-    last ← max(last, at)
-
 function answer()                 -- runs after every request and command
     for each (at, keys) in snapshots
         if is_past(at, key) for each key, at my replica of its shard
@@ -120,6 +121,9 @@ function answer()                 -- runs after every request and command
 function is_past(at, key)
     return last ≥ at, and no part that writes key
         is in a state Prepared(t) with t ≤ at
+
+on delivering Pass(at) by the shard's total order broadcast
+    last ← max(last, at)
 ANCHOR_END: pseudocode_snapshot
 */
 
@@ -155,20 +159,21 @@ impl Replica {
     /// Takes the locks that a transaction needs away from younger transactions, unless these have
     /// already voted yes.
     fn wound(&mut self, tx: Age, part: &Part) -> Vec<Age> {
-        let is_wounded = |(_, it): &(&Age, &Part)| it.state == State::Holds && conflict(it, part);
-        let wounded: Vec<_> = self.parts.range(tx..).filter(is_wounded).map(|it| *it.0).collect();
+        let mut wounded = Vec::new();
+        for (&victim, other) in self.parts.range(tx..) {
+            if other.state == State::Holds && conflict(other, part) {
+                wounded.push(victim);
+            }
+        }
         self.parts.retain(|age, _| !wounded.contains(age));
         wounded
     }
 
-    /// Grants locks to waiting transactions, the oldest first. A transaction must wait if another
-    /// has one of its locks, or if an older one waits for it.
+    /// Grants locks to waiting transactions, the oldest first, and returns what each one reads.
     fn grant(&mut self) -> Vec<(Age, Read)> {
         let mut granted = Vec::new();
-        for (&tx, part) in self.parts.iter().filter(|(_, part)| part.state == State::Waits) {
-            let is_ahead = |age: &Age, it: &Part| *age < tx || it.state != State::Waits;
-            let mut others = self.parts.iter().filter(|(age, it)| **age != tx && is_ahead(age, it));
-            if !others.any(|(_, it)| conflict(it, part)) {
+        for (&tx, part) in &self.parts {
+            if part.state == State::Waits && !self.must_wait(tx, part) {
                 granted.push((tx, self.versions.read(Time::MAX, part.reads.clone())));
             }
         }
@@ -176,6 +181,14 @@ impl Replica {
             self.parts.entry(*tx).and_modify(|part| part.state = State::Holds);
         }
         granted
+    }
+
+    /// Whether another transaction holds a lock that `tx` needs, or is older and waits for it.
+    fn must_wait(&self, tx: Age, part: &Part) -> bool {
+        self.parts.iter().any(|(&age, other)| {
+            let is_ahead = age < tx || other.state != State::Waits;
+            is_ahead && conflict(other, part)
+        })
     }
     // ANCHOR_END: locks
 
@@ -195,7 +208,9 @@ impl Replica {
             self.last = self.last.max(at);
         }
     }
+    // ANCHOR_END: commit
 
+    // ANCHOR: is_past
     /// Whether all later writes of the key will have a timestamp greater than `at`.
     fn is_past(&self, at: Time, key: &Key) -> bool {
         let is_later = |part: &Part| match part.state {
@@ -205,7 +220,7 @@ impl Replica {
         let mut writers = self.parts.values().filter(|part| part.writes.contains_key(key));
         self.last >= at && writers.all(is_later)
     }
-    // ANCHOR_END: commit
+    // ANCHOR_END: is_past
 }
 
 /// A node. It has a replica of both shards, and coordinates the transactions of its clients.
@@ -257,9 +272,10 @@ impl SmallSpanner {
             shards.insert(Shard::First); // Even an update without keys needs a timestamp.
         }
         for &here in &shards {
-            let reads = reads.iter().copied().filter(|key| shard(*key) == here).collect();
-            let writes = writes.iter().filter(|(key, _)| shard(**key) == here);
-            let writes = writes.map(|(key, value)| (*key, *value)).collect();
+            let mut reads = reads.clone();
+            let mut writes = writes.clone();
+            reads.retain(|&key| shard(key) == here);
+            writes.retain(|&key, _| shard(key) == here);
             ctx.request((here, Broadcast { msg: Command::Lock(tx, reads, writes) }));
         }
         self.updates.insert(tx, Update { shards, ..Update::default() });
@@ -274,6 +290,7 @@ impl SmallSpanner {
             Self::tell(&update.shards, &Command::Prepare(tx, ctx.clock().latest), ctx);
         }
     }
+    // ANCHOR_END: coordinator
 
     // ANCHOR: vote
     /// A shard votes. After the last yes, the update gets a timestamp, and waits until it is past.
@@ -289,7 +306,6 @@ impl SmallSpanner {
             ctx.set_timer(Waited(tx), wait..wait + 1);
         }
     }
-    // ANCHOR_END: vote
 
     /// The update has committed in a shard. It ends when it has committed in all its shards.
     fn on_end(&mut self, here: Shard, tx: Age, ctx: &mut Context<Self>) {
@@ -309,7 +325,7 @@ impl SmallSpanner {
             ctx.indicate(Return { op: tx.op, result: TxResult::Aborted });
         }
     }
-    // ANCHOR_END: coordinator
+    // ANCHOR_END: vote
 
     // ANCHOR: snapshot
     /// Asks the shards of a snapshot to pass its time, once this time has come.

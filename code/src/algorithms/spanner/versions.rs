@@ -11,8 +11,11 @@ function write(at, writes)
         add (at, value) to versions[key]
 
 function read(at, keys)
-    return for each key in keys the value in versions[key] that has
-        the greatest timestamp ≤ at, or none
+    return value_at(at, key) for each key in keys
+
+function value_at(at, key)
+    visible ← the pairs in versions[key] with a timestamp ≤ at
+    return the value of the newest pair in visible, or none
 ANCHOR_END: pseudocode
 */
 
@@ -34,14 +37,21 @@ impl Versions {
         }
     }
 
-    /// Reads the snapshot at a time: the latest version of each key that is not later than it.
+    /// Reads these keys in the snapshot with the timestamp `at`.
     pub fn read(
         &self,
         at: Time,
         keys: impl IntoIterator<Item = Key>,
     ) -> BTreeMap<Key, Option<u64>> {
-        let version = |key| Some(*self.0.get(&key)?.range(..=at).next_back()?.1);
-        keys.into_iter().map(|key| (key, version(key))).collect()
+        keys.into_iter().map(|key| (key, self.value_at(at, key))).collect()
+    }
+
+    /// Returns the newest version of a key that is no later than `at`.
+    fn value_at(&self, at: Time, key: Key) -> Option<u64> {
+        let versions = self.0.get(&key)?;
+        let mut visible = versions.range(..=at);
+        let (_timestamp, value) = visible.next_back()?;
+        Some(*value)
     }
 }
 // ANCHOR_END: versions

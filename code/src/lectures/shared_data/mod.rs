@@ -23,7 +23,7 @@ pub(super) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R8.1",
         title: "two changes to one calendar entry",
-        caption: "A changes the title while B changes the time. Both nodes end up with both changes.",
+        caption: "The entry starts as “Lecture” at 12:00. A changes the title while B changes the time, and both nodes end up with both changes.",
         play: || played(&calendar()),
     },
     CourseRun {

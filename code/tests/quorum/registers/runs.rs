@@ -127,8 +127,7 @@ fn recorded_r7_8_waits_or_is_stale() {
     let stale = Annotations::new().wrong(&Events::of(&text).at(c).deliveries());
     golden::check_figure("R7.8-available", caption, &text, &Style { names, ..style() }, &stale);
     assert_eq!(ended, Some(182));
-    let caption =
-        "Consistent but not available: C's read waits for a quorum until the partition has healed.";
+    let caption = "Consistent but not available: C's read waits for a quorum until the partition has healed, and would wait forever if it never did.";
     timeline("R7.8-boxes-quorums", caption, &quorums);
     let caption =
         "Available but not consistent: C answers from its own copy, and returns the stale v0.";

@@ -148,21 +148,21 @@ const MUTANTS: &[Mutant] = mutants! {
             }
         }";
         "ft-suspicion-forgotten" breaks "atomic_commit::termination_while_ordered": "a node forgets its suspicions, so it casts no vote for a suspected node in later transactions",
-            - "        for &node in self.suspected.intersection(replicas) {
+            - "        for &node in self.suspected.intersection(nodes) {
             self.vote(tx, node, false, ctx);
         }
 "
             + "";
         "ft-votes-for-all" breaks "atomic_commit::commits_when_calm": "a node votes no on behalf of every participant, suspected or not",
-            - "        for &node in self.suspected.intersection(replicas) {"
-            + "        for &node in replicas {";
+            - "        for &node in self.suspected.intersection(nodes) {"
+            + "        for &node in nodes {";
         "ft-no-ignored" breaks "atomic_commit::termination_while_ordered": "a node ignores a no vote, and keeps waiting for a yes from every participant",
             - "        } else {
             self.end(tx, Outcome::Abort, ctx);
         }"
             + "        }";
         "ft-majority" breaks "atomic_commit::validity": "a node commits as soon as a majority has voted yes",
-            - "            if *commit_votes == replicas {"
+            - "            if commit_votes == replicas {"
             + "            if commit_votes.len() > replicas.len() / 2 {";
         "ft-decides-again" breaks "atomic_commit::once": "a node keeps counting votes on a transaction that is decided",
             - "!is_first || self.decided.contains(&tx) {"

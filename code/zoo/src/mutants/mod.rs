@@ -127,11 +127,14 @@ pub const NAMED: &[&str] = &[
     "raft-vote-in-memory",
     "raft-old-members-commit",
     "sale-charges-again",
+    "snapshot-does-not-wait",
+    "snapshot-not-remembered",
     "sale-forgets-the-refund",
     "sale-just-gives-up",
     "spanner-no-read-locks",
     "spanner-snapshot-past-the-prepared",
     "text-as-in-the-lecture",
+    "two-phase-locks-lost",
 ];
 
 /// Changes that break nothing, for tests that must not be too strict. They break "", and are no part of

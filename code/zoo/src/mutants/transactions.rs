@@ -83,8 +83,8 @@ const MUTANTS: &[Mutant] = mutants! {
     fn on_locked(&mut self, here: Shard, tx: Age, read: Read, ctx: &mut Context<Self>) {
         let Some(update) = self.updates.get_mut(&tx) else { return };";
         "spanner-locks-free-at-the-vote" breaks "transactions::in_timestamp_order": "a transaction releases its locks when it votes yes",
-            - "*age < tx || it.state != State::Waits;"
-            + "it.state == State::Holds || *age < tx && it.state == State::Waits;";
+            - "age < tx || other.state != State::Waits;"
+            + "other.state == State::Holds || age < tx && other.state == State::Waits;";
         "spanner-shows-what-is-prepared" breaks "transactions::in_timestamp_order": "a shard writes when it votes yes, although another shard may vote no",
             - "        part.state = State::Prepared(self.last);"
             + "        part.state = State::Prepared(self.last);
@@ -93,8 +93,8 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        if update.votes.len() == update.shards.len() {"
             + "        if update.votes.len() == 1 {";
         "spanner-nobody-is-wounded" breaks "registers::termination_without_crash": "an older transaction waits for a younger one, too, so two transactions can wait for each other",
-            - "it.state == State::Holds && conflict(it, part);"
-            + "it.state == State::Holds && it.reads.len() > 100 && conflict(it, part);";
+            - "other.state == State::Holds && conflict(other, part) {"
+            + "other.state == State::Holds && other.reads.len() > 100 && conflict(other, part) {";
         "spanner-locks-kept-by-the-wounded" breaks "registers::termination_without_crash": "a transaction that loses its locks in one shard keeps those in the other",
             - "            Self::tell(&update.shards, &Command::End(tx, None), ctx);
 "
