@@ -234,9 +234,9 @@ fn recorded_the_first_of_two_votes_in_one_name_decides_at_both_participants() {
         .label(&no.sends(), "A: no")
         .instant(&yes.at(A).sends(), "votes yes")
         .instant(&no.at(C).sends(), "suspects A")
-        .instant(&yes.at(A).receipts(), "second vote for A: ignored")
-        .instant(&yes.at(C).receipts(), "second vote for A: ignored");
-    let caption = "A's yes is slow, so C votes no on A's behalf. The broadcast delivers the no first at both nodes, so both abort.";
+        .instant(&yes.at(A).receipts(), "ignores it")
+        .instant(&yes.at(C).receipts(), "ignores it");
+    let caption = "A's yes is slow, so C votes no on A's behalf. The broadcast delivers the no first at both nodes, so both abort, and the yes no longer counts.";
     let style = commit::style(&["A", "broadcast", "C"]);
     golden::check_figure("commit-race", caption, &no_first, &style, &annotations);
 }

@@ -156,7 +156,7 @@ fn recorded_a_participant_in_doubt_stays_so_as_long_as_the_coordinator_is_away()
         .omit(&run.containing("Work"))
         .omit(&run.containing("Ack"))
         .omit(&run.deliveries().containing("Ready"))
-        .label(&run.matching(|it| matches!(it.what, What::Recover { .. })), "no decision on disk")
+        .label(&run.matching(|it| matches!(it.what, What::Recover)), "no decision on disk")
         .label(&run.sends().containing("Vote"), "yes");
     golden::check_figure("commit-in-doubt", caption, &trace, &drawn(), &annotations);
 }
