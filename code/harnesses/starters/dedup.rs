@@ -1,4 +1,4 @@
-//! Exercise 3: make the server execute each call at most once.
+//! Exercise 3: keep the server from executing a call twice.
 //!
 //! This layer runs at every node, between the stubs above it and the retries below it. A client makes one call at a
 //! time, and repeats its request until a response arrives. Packets may be lost, duplicated and reordered, and any node

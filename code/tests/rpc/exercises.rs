@@ -28,14 +28,14 @@ fn recorded_exercise_2_shows_worlds_that_look_alike() {
 #[test]
 fn recorded_exercise_3_executes_no_call_twice_with_a_table() {
     let told = prints("ex03_deduplication", "ex03.txt");
-    let with_table = told.split("Remote call, at most once").skip(1);
+    let with_table = told.split("Remote call, deduplicated").skip(1);
     for part in with_table {
         let part = part.split("Remote call, tried again").next().unwrap();
         assert!(!part.contains(" 2 ×"), "{part}");
     }
     assert!(told.contains("executed 2 ×"));
     // The page names these numbers.
-    for part in ["at most once: 8 points", "3 calls   executed 0 ×", "1 call    executed 1 ×"] {
+    for part in ["deduplicated: 8 points", "3 calls   executed 0 ×", "1 call    executed 1 ×"] {
         assert!(told.contains(part), "{part}");
     }
 }

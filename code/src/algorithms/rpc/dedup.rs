@@ -1,4 +1,4 @@
-//! # Calls that are executed at most once
+//! # Deduplication of calls
 //!
 //! **Implements** [`AtMostOnce`]. **Uses** [`RequestResponse`].
 //!
@@ -58,7 +58,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::marker::PhantomData;
 
 // ANCHOR: state
-/// At most once: remembers the last call of each client.
+/// Deduplication: remembers the last call of each client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dedup<C, T> {
     /// For how many clients there is room for a result.

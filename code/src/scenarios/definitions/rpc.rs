@@ -17,14 +17,14 @@ pub fn remote_call() -> Calls {
     of_calls("remote-call", "Remote call, tried again").owing(rpc::plain_guarantees())
 }
 
-/// Calls that are executed at most once.
+/// Calls that the server deduplicates.
 pub fn remote_call_once() -> Calls {
-    of_calls("remote-call-once", "Remote call, at most once").owing(rpc::once_guarantees())
+    of_calls("remote-call-once", "Remote call, deduplicated").owing(rpc::once_guarantees())
 }
 
-/// Calls that are executed at most once, although the server has room for only one client's results.
+/// Calls that the server deduplicates, although it has room for only one client's results.
 pub fn remote_call_once_little_room() -> Calls {
-    let title = "Remote call, at most once, with a table for one client";
+    let title = "Remote call, deduplicated, with a table for one client";
     of_calls("remote-call-once-little-room", title).owing(rpc::little_guarantees())
 }
 
