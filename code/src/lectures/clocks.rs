@@ -13,8 +13,9 @@ use simulator::{Fate, Script, TraceOf, WorldOf};
 pub(super) const RUNS: &[CourseRun] = &[CourseRun {
     id: "R3.1",
     title: "an exchange with a time server",
-    caption: "The client waits 15 ms, of which 5 ms are spent at the server and the other 10 \
-                  ms in the network. The clock readings are in seconds.",
+    caption: "The client waits 15 ms, of which 5 ms are spent at the server, so δ is 10 ms. It \
+              estimates that the server's clock reads t3 + δ/2 when its own reads t4, so it is \
+              θ = 40 ms behind. The clock readings are in seconds.",
     play: exchange,
 }];
 

@@ -19,26 +19,24 @@ pub fn week() -> Plot {
     let curve = Quartz { curve_ppb: 35, ..Quartz::drifting(0) };
     let warm = Computer { quartz: curve, swing: 400, ..Computer::drifting(0) };
     let asking = Computer::drifting(50).polling(hour);
-    let y = Axis::new("offset from true time (s)").with_decimals(3);
+    let y = Axis::new("ahead of true time (s)").with_decimals(3);
     Plot::new("A week with and without a time server", Axis::new("days").with_decimals(3), y)
-        .line("50 ppm", of(Computer::drifting(50)))
-        .line("−20 ppm", of(Computer::drifting(-20)))
-        .line("from 5 to 45 °C", of(warm))
-        .line("50 ppm, synced hourly", of(asking))
+        .line("A: 50 ppm", of(Computer::drifting(50)))
+        .line("B: synced", of(asking))
+        .line("C: hot and cold", of(warm))
+        .line("D: −20 ppm", of(Computer::drifting(-20)))
 }
 
-/// Plots the skew of two clocks that ask a time server every 64 seconds. The plot ends during the
+/// Plots the error of two clocks that ask a time server every 64 seconds. The plot ends during the
 /// slew, while the lines and their names are still apart.
 pub fn corrections() -> Plot {
     let of = |ahead: i64| {
         let computer = Computer { ahead: ahead * MILLIS as i64, ..Computer::drifting(50) };
         let errors = computer.polling(64 * SECONDS).errors(200 * SECONDS, SECONDS);
-        // NTP's skew is positive if the clock is behind.
-        let skews: Vec<_> = errors.into_iter().map(|(now, error)| (now, -error)).collect();
-        points(&skews, SECONDS, 100 * MICROS as i64)
+        points(&errors, SECONDS, 100 * MICROS as i64)
     };
-    let y = Axis::new("skew θ (ms): positive if the clock is behind").with_decimals(1);
+    let y = Axis::new("ahead of true time (ms)").with_decimals(1);
     Plot::new("Stepping and slewing", Axis::new("seconds"), y)
-        .line("120 ms ahead: slewed", of(120))
-        .line("150 ms behind: stepped", of(-150))
+        .line("slewed", of(120))
+        .line("stepped", of(-150))
 }

@@ -4,6 +4,7 @@ use crate::causality::time_of_day;
 use contract::node::names::{A, B, C};
 use contract::node::{MILLIS, NodeId};
 use figures::annotations::{Annotations, Events};
+use simulator::What;
 use simulator::printed::Printed;
 
 pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
@@ -11,7 +12,8 @@ pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
         "R3.1" => ntp(run),
         "R3.2" => Some(early_reply(run)),
         "R3.3" => early_timestamp(run),
-        "R3.4" | "R4.1" | "R4.2" | "R4.3" | "R4.7" => Some(Annotations::new()),
+        "R3.4" => named_events(run),
+        "R4.1" | "R4.2" | "R4.3" | "R4.7" => Some(Annotations::new()),
         "R4.4" => Some(early_message_held_back(run)),
         "R4.5" => Some(own_message_held_back(run, A, "m3")),
         "R4.6" => Some(own_message_held_back(run, B, "m2")),
@@ -20,7 +22,7 @@ pub(super) fn of(id: &str, run: &Events) -> Option<Annotations> {
     }
 }
 
-/// Names the four instants of an exchange with a time server, and the two durations between them.
+/// Names the four instants of an exchange with a time server, the two durations between them, and the estimate.
 fn ntp(run: &Events) -> Option<Annotations> {
     let (asks, hears) = (run.at(A).sends(), run.at(A).receipts());
     let (is_asked, answers) = (run.at(B).receipts(), run.at(B).sends());
@@ -28,17 +30,19 @@ fn ntp(run: &Events) -> Option<Annotations> {
     let t2 = millis(&answers, "t2")?;
     let t3 = millis(&answers, "t3")?;
     let t4 = t1 + (hears.time()? - asks.time()?) / MILLIS;
+    let estimate = t3 + ((t4 - t1) - (t3 - t2)) / 2;
     let reading = |ms: u64| format!("{}.{:03}", ms / 1_000 % 60, ms % 1_000);
     let annotations = Annotations::new()
         .instant(&asks, &format!("t1 = {}", reading(t1)))
         .instant(&is_asked, &format!("t2 = {}", reading(t2)))
         .instant(&answers, &format!("t3 = {}", reading(t3)))
         .instant(&hears, &format!("t4 = {}", reading(t4)))
+        .line(hears.time()?, &format!("t3 + δ/2 = {}", reading(estimate)))
         .wait(&asks, &hears, &format!("t4 − t1 = {} ms", t4 - t1))
         .operation(&is_asked, &answers, &format!("t3 − t2 = {} ms", t3 - t2))
         .label(&asks, "request (t1)")
         .label(&answers, "response (t1, t2, t3)")
-        .omit(&run.deliveries());
+        .label(&run.deliveries(), &format!("θ = {} ms", estimate - t4));
     Some(annotations)
 }
 
@@ -54,6 +58,18 @@ fn early_reply(run: &Events) -> Annotations {
         .label(&deliveries.at(C).containing("m1"), "sees m1")
         .label(&deliveries.at(C).containing("m2"), "sees m2")
         .wrong(&deliveries.at(C).containing("m2"))
+}
+
+/// Draws the events as points, because the arrow of a delivery would look like happens-before. Each event's name is a
+/// delivery in the trace, and the record after it carries the name in the figure.
+fn named_events(run: &Events) -> Option<Annotations> {
+    let facts = run.matching(|record| matches!(record.what, What::Facts { .. }));
+    let mut annotations = Annotations::new().omit(&run.deliveries());
+    for name in run.deliveries().each() {
+        let point = facts.each().find(|it| it.indexes() > name.indexes())?;
+        annotations = annotations.instant(&point, name.value()?);
+    }
+    Some(annotations)
 }
 
 /// Shows one timestamp for each message, and marks that of the reply, which is the earlier.

@@ -34,7 +34,8 @@ fn recorded_r3_1_has_the_times_of_the_lecture_and_estimates_exactly() {
     assert_eq!((estimate.delay, estimate.skew), (10 * MILLIS, BEHIND as i64));
     let picture = CourseRun::named("R3.1").unwrap().figure();
     let instants = ["t1 = 16.960", "t2 = 17.005", "t3 = 17.010", "t4 = 16.975"];
-    for label in instants.into_iter().chain(["t4 − t1 = 15 ms", "t3 − t2 = 5 ms"]) {
+    let derived = ["t4 − t1 = 15 ms", "t3 − t2 = 5 ms", "t3 + δ/2 = 17.015", "θ = 40 ms"];
+    for label in instants.into_iter().chain(derived) {
         assert!(picture.contains(&format!(">{label}</text>")), "{label}");
     }
 }

@@ -65,22 +65,35 @@ fn a_week_alone_is_half_a_minute_and_with_a_server_a_few_milliseconds() {
 }
 
 #[test]
+fn little_skew_builds_up_once_the_estimated_drift_is_cancelled() {
+    let hour = 3_600 * SECONDS;
+    let built_up = |quartz| Oscillator::new(quartz).pass(hour, 250) as i64 - hour as i64;
+    let quartz = Quartz::drifting(50);
+    assert_eq!(built_up(quartz), 180 * MILLIS as i64);
+    // The client's estimate of that skew is 10 ms off. Nanoseconds per second are parts per billion.
+    let estimated_ppb = (built_up(quartz) + 10 * MILLIS as i64) / 3_600;
+    let adjusted = Quartz { manufacture_ppb: quartz.manufacture_ppb - estimated_ppb, ..quartz };
+    assert!(built_up(adjusted).unsigned_abs() <= 10 * MILLIS);
+}
+
+#[test]
 fn recorded_the_pictures_of_clocks_over_days_are_as_on_the_page() {
-    let caption = "The steeper the line, the greater the drift: at 50 ppm, a clock gains 30 s in \
-                   a week. The same clock stays close to true time if it is synchronised every \
-                   hour.";
+    let caption = "The steeper the line, the greater the drift. Clock A gains 30 s in a week, and B \
+                   is the same clock, synchronised every hour. C is exact at 25 °C, but loses time \
+                   because its temperature swings between 5 and 45 °C. D is always slow.";
     golden::check("clock-week.html", &week().figure("clock-week", caption));
-    let caption = "Stepping removes the larger skew in one jump. Two minutes later, slewing has \
-                   removed only about half of the smaller one.";
+    let caption = "One clock starts 150 ms behind, and is stepped to the right time in one jump. \
+                   The other starts 120 ms ahead, and two minutes of slewing remove only about \
+                   half of its skew.";
     golden::check("clock-corrections.html", &corrections().figure("clock-corrections", caption));
 }
 
 #[test]
-fn the_plot_of_corrections_has_the_sign_of_theta_and_ends_halfway_through_the_slew() {
+fn the_plot_of_corrections_has_ahead_at_the_top_and_ends_halfway_through_the_slew() {
     let plot = corrections();
     let millis = |line: usize, second: usize| plot.lines[line].points[second].1 / 10;
     let last = plot.lines[0].points.len() - 1;
-    assert_eq!((millis(0, 0), millis(1, 0)), (-120, 150));
-    assert!((-70..-50).contains(&millis(0, last)), "{}", millis(0, last));
+    assert_eq!((millis(0, 0), millis(1, 0)), (120, -150));
+    assert!((51..=70).contains(&millis(0, last)), "{}", millis(0, last));
     assert!(millis(1, last).abs() < 15, "{}", millis(1, last));
 }
