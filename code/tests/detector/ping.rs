@@ -9,15 +9,15 @@ every period
     send Ping to the watched node
     start timer Deadline              -- the timeout, shorter than period
 
+on timeout of Deadline
+    suspected ← true
+
 on receiving Ping from sender
     send Reply to sender
 
 on receiving Reply
     cancel timer Deadline
     suspected ← false
-
-on timeout of Deadline
-    suspected ← true
 ANCHOR_END: pseudocode
 */
 
@@ -181,4 +181,21 @@ fn a_crash_a_pause_a_loss_and_a_delay_look_alike_until_the_timeout() {
 fn a_crash_and_recovery_between_two_pings_goes_unnoticed() {
     let trace = with_faults(&[(40, Fault::Crash(B)), (50, Fault::Recover(B))]).text();
     assert!(Events::of(&trace).deliveries().indexes().is_empty());
+}
+
+#[test]
+fn false_suspicions_stop_only_after_the_last_asynchronous_period() {
+    // In each period, one reply is late. Returns how often A suspects B in the second half of 40 pings.
+    let late_suspicions = |periods: u64| {
+        let reply = |ordinal| PacketId { from: B, to: A, ordinal, copy: 0 };
+        let late = (1..=periods).map(|period| (reply(4 * period), Fate::After(vec![TIMEOUT])));
+        let script = Script { fates: late.collect(), ..Script::calm() };
+        let mut world = World::new(0, vec![Pinger::default(); 2]).with_script(script);
+        world.run_until(40 * PERIOD).unwrap();
+        let trace = world.trace().text();
+        let suspicions = Events::of(&trace).deliveries().containing("Suspect");
+        suspicions.during(20 * PERIOD / MILLIS..).indexes().len()
+    };
+    assert_eq!(late_suspicions(5), 0);
+    assert_eq!(late_suspicions(10), 5);
 }

@@ -1,7 +1,7 @@
 //! Several generals, some of them traitors.
 
 use distsys::draw::annotations::{Annotations, Events};
-use distsys::generals::{Command, OralMessages, Plan, Report, rules};
+use distsys::generals::{Command, Decide, OralMessages, Plan, Report, rules};
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, MILLIS, NodeId};
 use distsys::lectures::generals::{first_lies, second_lies};
@@ -221,4 +221,21 @@ fn honest_generals_agree_in_whichever_round_a_traitor_speaks() {
         world.run().unwrap();
         assert_eq!(generals::agreement(&world.trace()), Ok(()), "seed {seed}");
     }
+}
+
+#[test]
+fn tolerating_one_traitor_covers_the_restart_of_one_general_but_not_of_all() {
+    let attackers = |restarting: &[NodeId]| {
+        let mut world = World::new(0, vec![oral(4, 1); 4]).with_script(Script::calm());
+        world.request_at(0, A, Plan::Attack);
+        for &general in restarting {
+            world.fault_at(ROUND / 2, Fault::Crash(general));
+            world.fault_at(ROUND / 2 + MILLIS, Fault::Recover(general));
+        }
+        world.run().unwrap();
+        let trace = world.trace();
+        NodeId::all(4).filter(|&it| trace.indications(it) == [Decide(Plan::Attack)]).count()
+    };
+    assert_eq!(attackers(&[B]), 3);
+    assert_eq!(attackers(&[A, B, C, NodeId(3)]), 0);
 }

@@ -158,3 +158,21 @@ fn a_strategy_that_worked_would_be_counted() {
     // If the message is lost, the first general attacks alone.
     assert!(generals::agreement(&play(&strategy, 0)).is_err());
 }
+
+#[test]
+fn the_proof_needs_that_silence_tells_general_2_nothing_about_the_plan() {
+    // General 1 chooses one of two plans and sends it. Bit n of a rule says whether a general attacks when its view is n.
+    let is_solvable = |view_of_second: fn(u8, bool) -> u8| {
+        let runs = [(0, true), (0, false), (1, true), (1, false)];
+        let solves = |first: u8, second: u8| {
+            let decisions = runs.map(|(plan, arrives)| {
+                (first >> plan & 1, second >> view_of_second(plan, arrives) & 1)
+            });
+            let agree = decisions.iter().all(|(first, second)| first == second);
+            agree && decisions.contains(&(0, 0)) && decisions.contains(&(1, 1))
+        };
+        (0..4).any(|first| (0..16).any(|second| solves(first, second)))
+    };
+    assert!(!is_solvable(|plan, arrives| if arrives { plan } else { 2 }));
+    assert!(is_solvable(|plan, arrives| if arrives { plan } else { 2 + plan }));
+}

@@ -3,7 +3,7 @@
 use distsys::draw::Style;
 use distsys::draw::annotations::{Annotations, Events};
 use distsys::layer::names::{A, B};
-use distsys::layer::{Layer, MILLIS, NodeId};
+use distsys::layer::{Layer, MILLIS, NodeId, Service};
 use distsys::link::{Boundary, Direct, DurableFifo, Fifo, Retransmit};
 use distsys::scenarios::{Report, Run};
 use distsys::search::Systematic;
@@ -16,6 +16,7 @@ use distsys::spec::{fifo_link, reliable_link};
 use tests::hunts::assert_kept;
 use tests::strict::Strict;
 use tests::{effort, golden, mutants};
+use zoo::broken::{durable_silent_return, retransmit_same_incarnation};
 
 // Scripts, with one situation each. The pages show the golden files.
 
@@ -32,7 +33,7 @@ fn fates(fates: impl IntoIterator<Item = (PacketId, Fate)>) -> Script {
 fn a_to_b<N>(node: N, messages: &[&'static str], script: Script) -> Trace<N>
 where
     N: Node,
-    N::Implements: distsys::layer::Service<Request = SendTo<&'static str>>,
+    N::Implements: Service<Request = SendTo<&'static str>>,
 {
     let mut world = World::new(0, vec![node; 2]).with_network(Network::calm()).with_script(script);
     for (i, &msg) in (0..).zip(messages) {
@@ -347,4 +348,37 @@ fn a_node_that_sends_to_itself_gets_it_although_it_crashes_on_the_way() {
         world.run().unwrap();
         assert_eq!(world.trace().delivered(A), [(A, "m1"), (A, "m2")]);
     }
+}
+
+/// A sends m1 and m2 to B while one of them restarts, from 20 to 30 ms. Returns the messages that B delivers.
+fn across_a_restart<N>(node: N, restarts: NodeId, m1_takes: u64, m2_at: u64) -> Vec<&'static str>
+where
+    N: Node,
+    N::Implements: Service<Request = SendTo<&'static str>, Indication = Deliver<&'static str>>,
+{
+    let fates = [(packet(A, B, 1), Fate::After(vec![m1_takes * MILLIS]))].into();
+    let faults = [(20 * MILLIS, Fault::Crash(restarts)), (30 * MILLIS, Fault::Recover(restarts))];
+    let script = Script { fates, faults: Some(faults.into()), ..Script::calm() };
+    let mut world = World::new(0, vec![node; 2]).with_script(script);
+    world.request_at(0, A, SendTo { to: B, msg: "m1" });
+    world.request_at(m2_at * MILLIS, A, SendTo { to: B, msg: "m2" });
+    world.run().unwrap();
+    world.trace().delivered(B).into_iter().map(|(_, msg)| msg).collect()
+}
+
+#[test]
+fn recorded_a_restarted_sender_must_not_reuse_its_numbers() {
+    let reusing = retransmit_same_incarnation::Retransmit::new(2);
+    assert_eq!(across_a_restart(reusing, A, 1, 40), ["m1"]);
+    assert_eq!(across_a_restart(Retransmit::new(2), A, 1, 40), ["m1", "m2"]);
+}
+
+#[test]
+fn recorded_a_message_that_is_acknowledged_but_not_stored_must_be_sent_again() {
+    // The reliable link acknowledges m2, which waits in B's memory for m1 when B crashes.
+    let silent =
+        durable_silent_return::DurableFifo::new(2, durable_silent_return::Boundary::AtLeastOnce);
+    assert_eq!(across_a_restart(silent.over(Retransmit::new(2)), B, 40, 1), ["m1"]);
+    let resending = DurableFifo::new(2, Boundary::AtLeastOnce);
+    assert_eq!(across_a_restart(resending.over(Retransmit::new(2)), B, 40, 1), ["m1", "m2"]);
 }

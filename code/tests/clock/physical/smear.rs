@@ -59,3 +59,16 @@ fn half_way_through_every_smear_is_half_a_second_behind() {
     assert_eq!(Leap::NOON_TO_NOON.behind(0), SECOND / 2);
     assert_eq!(COSINE.behind(0), SECOND / 2);
 }
+
+#[test]
+fn a_smear_is_a_whole_second_away_from_utc_only_if_it_lies_on_one_side() {
+    // Just before the leap second begins, an unsmeared clock still agrees with UTC.
+    let behind_utc = |leap: Leap| (Leap::Step.shows(-1) - leap.shows(-1) + 1_000) / MILLIS as i64;
+    assert_eq!(behind_utc(Leap::NOON_TO_NOON), 500);
+    assert_eq!(behind_utc(Leap::Linear { before: 24 * HOUR, after: 0 }), 1_000);
+}
+
+#[test]
+fn a_clock_that_steps_repeats_the_second_before_midnight() {
+    assert_eq!(Leap::Step.shows(HALF), Leap::Step.shows(-HALF));
+}
