@@ -9,7 +9,6 @@ use contract::node::NodeId;
 use contract::service::{Deliver, SendTo};
 use simulator::trace::{Terms, Trace};
 
-// ANCHOR: order
 /// Order: when a message is delivered, all earlier messages of the same sender to
 /// this node have been delivered.
 ///
@@ -19,17 +18,34 @@ where
     V: Terms<Request = SendTo<M>, Indication = Deliver<M>>,
 {
     for ((from, to), link) in Links::of(trace).links {
-        let mut expected = 0;
-        for delivered in &link.delivered {
-            match link.position(&delivered.msg, expected) {
-                Some(position) if position == expected => expected += 1,
-                Some(_) => return Err(link.skipped(from, to, expected, delivered)),
-                // Not sent, or delivered before: reported by other properties.
-                None => {}
-            }
+        let sent: Vec<_> = link.sent.iter().map(|it| &it.msg).collect();
+        let delivered: Vec<_> = link.delivered.iter().map(|it| &it.msg).collect();
+        if let Some(Overtaking { missing, early }) = first_overtaking(&sent, &delivered) {
+            return Err(link.skipped(from, to, missing, &link.delivered[early]));
         }
     }
     Ok(())
+}
+
+// ANCHOR: order
+/// A violation of order: `delivered[early]` was delivered before `sent[missing]`.
+struct Overtaking {
+    missing: usize,
+    early: usize,
+}
+
+/// Compares the messages that were sent on one link with those that were delivered.
+fn first_overtaking<M: PartialEq>(sent: &[M], delivered: &[M]) -> Option<Overtaking> {
+    let mut next = 0;
+    for (index, msg) in delivered.iter().enumerate() {
+        if sent.get(next) == Some(msg) {
+            next += 1;
+        } else if sent[next..].contains(msg) {
+            return Some(Overtaking { missing: next, early: index });
+        }
+        // Any other message is a duplicate or was never sent, which other properties report.
+    }
+    None
 }
 // ANCHOR_END: order
 

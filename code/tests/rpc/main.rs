@@ -1,4 +1,4 @@
-//! Remote procedure calls: frames, connections, calls, and calls that are executed at most once.
+//! Remote procedure calls: frames, connections, calls, and deduplication.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 

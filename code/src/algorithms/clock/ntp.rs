@@ -43,6 +43,17 @@ initially
     asked ← {}                    -- requests that await a response
     samples ← {}
 
+on start, on recovery and on timeout of Poll, at a client
+    if late answers would have let the last round succeed
+        forget the rounds that have failed
+    asked ← {}
+    begin_round()
+
+function begin_round()
+    samples ← {}
+    call ask() a fixed number of times, 100 ms apart
+    start timer End               -- expires 500 ms after the last call
+
 function ask()
     t1 ← time_of_day()
     for each server in servers
@@ -54,17 +65,6 @@ on receiving Answer(t1, t2, t3) from server
         remove it from asked
         compute delay and skew as before
         add (server, skew, delay) to samples
-
-on start, on recovery and on timeout of Poll, at a client
-    if late answers would have let the last round succeed
-        forget the rounds that have failed
-    asked ← {}
-    begin_round()
-
-function begin_round()
-    samples ← {}
-    call ask() a fixed number of times, 100 ms apart
-    start timer End               -- expires 500 ms after the last call
 
 on timeout of End
     keep only each server's sample with the smallest delay

@@ -171,6 +171,14 @@ pub struct LeapSecond {
     pub negative: bool,
 }
 
+impl LeapSecond {
+    /// By how much it makes its day longer.
+    pub fn seconds(&self) -> i64 {
+        if self.negative { -1 } else { 1 }
+    }
+}
+// ANCHOR_END: leap
+
 /// All 27 leap seconds so far. Each of them was added.
 pub fn leap_seconds() -> Vec<LeapSecond> {
     let positive = |&(year, month)| {
@@ -210,25 +218,29 @@ const MIDNIGHTS: [(i64, u8); 27] = [
     (2015, 7),
     (2017, 1),
 ];
-// ANCHOR_END: leap
 
 // ANCHOR: elapsed
 /// The seconds between the beginning of 1970 and this moment, including leap seconds;
 /// `None` if there was no such moment.
 pub fn elapsed(utc: Utc, leaps: &[LeapSecond]) -> Option<i64> {
     let unix = utc.unix();
-    let before = |leap: &&LeapSecond| leap.midnight <= unix;
-    let passed = leaps.iter().filter(before).map(LeapSecond::seconds).sum::<i64>();
-    let at_midnight = leaps.iter().find(|leap| leap.midnight == unix);
-    match (utc.second, at_midnight) {
-        // 23:59:60 has the Unix time of the midnight after it, but comes a second
-        // before.
-        (60, Some(LeapSecond { negative: false, .. })) => Some(unix + passed - 1),
-        (60, _) => None,
-        _ if leaps.iter().any(|it| it.negative && it.midnight - 1 == unix) => None,
-        _ => Some(unix + passed),
+    let mut seconds = unix;
+    for leap in leaps {
+        if leap.negative && unix == leap.midnight - 1 {
+            return None; // This 23:59:59 was left out.
+        }
+        if leap.midnight <= unix {
+            seconds += leap.seconds();
+        }
     }
+    if utc.second == 60 {
+        // 23:59:60 has the Unix time of the next midnight, but comes a second before it.
+        let was_added = leaps.contains(&LeapSecond { midnight: unix, negative: false });
+        return was_added.then_some(seconds - 1);
+    }
+    Some(seconds)
 }
+// ANCHOR_END: elapsed
 
 /// The moment in UTC that lies this many seconds after the beginning of 1970.
 pub fn utc(elapsed: i64, leaps: &[LeapSecond]) -> Utc {
@@ -245,12 +257,4 @@ pub fn utc(elapsed: i64, leaps: &[LeapSecond]) -> Utc {
         passed += leap.seconds();
     }
     Utc::from_unix(elapsed - passed)
-}
-// ANCHOR_END: elapsed
-
-impl LeapSecond {
-    /// By how much it makes its day longer.
-    pub fn seconds(&self) -> i64 {
-        if self.negative { -1 } else { 1 }
-    }
 }

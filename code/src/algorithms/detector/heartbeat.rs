@@ -33,23 +33,23 @@ on start
     for each other node j
         start timer Silence(j) for timeout[j]
 
-on timeout of Beat
-    beat()
-
-function beat()
-    send Heartbeat to every other node
-    start timer Beat for period
-
-on timeout of Silence(j)
-    add j to suspected
-    deliver Suspect(j)
-
 on receiving Heartbeat from j
     if j is in suspected                      -- a false suspicion
         remove j from suspected
         timeout[j] ← timeout[j] + growth      -- growth is period / 2
         deliver Restore(j)
     start timer Silence(j) for timeout[j]     -- replaces the old deadline
+
+on timeout of Beat
+    beat()
+
+on timeout of Silence(j)
+    add j to suspected
+    deliver Suspect(j)
+
+function beat()
+    send Heartbeat to every other node
+    start timer Beat for period
 ANCHOR_END: pseudocode
 */
 

@@ -29,10 +29,6 @@ on request to sell order k
     orders[k] ← Charging, with patience 5
     ask(k)
 
-function ask(k)
-    send Charge(k) if orders[k] is Charging, else Refund(k), to payments
-    start timer Ask(k)
-
 on timeout of Ask(k)
     if orders[k] is Charging
         if its patience is 0
@@ -52,6 +48,10 @@ on receiving Paid(k), if orders[k] is Charging
 on receiving NotPaid(k), if orders[k] is Refunding
     orders[k] ← Settled
     cancel timer Ask(k), and call the order off
+
+function ask(k)
+    send Charge(k) if orders[k] is Charging, else Refund(k), to payments
+    start timer Ask(k)
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_payments
@@ -203,6 +203,7 @@ impl Layer for Trade {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
+    // ANCHOR: order
     /// A customer orders at the shop.
     fn on_request(&mut self, Order { number, sold_out }: Order, ctx: &mut Context<Self>) {
         if let Trade::Shop(orders) = self {
@@ -211,6 +212,7 @@ impl Layer for Trade {
             ask(number, phase, ctx);
         }
     }
+    // ANCHOR_END: order
 
     /// One hears from the other.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Word>, ctx: &mut Context<Self>) {
@@ -228,6 +230,7 @@ impl Layer for Trade {
         }
     }
 
+    // ANCHOR: timeout
     /// No answer for too long: ask again, or give the order up.
     fn on_timeout(&mut self, Ask(number): Ask, ctx: &mut Context<Self>) {
         let Trade::Shop(orders) = self else { return };
@@ -239,6 +242,7 @@ impl Layer for Trade {
         }
         ask(number, *phase, ctx);
     }
+    // ANCHOR_END: timeout
 
     /// Starts without state. In the crash-stop model, no node recovers.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

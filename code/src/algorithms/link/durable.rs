@@ -57,14 +57,14 @@ on receiving Confirm(number) or Back(number) from j
     if it was Back
         send_unconfirmed(j)
 
+function send_unconfirmed(j)
+    for each entry unconfirmed[j, number] = msg, in order
+        send Data(number, msg) to j
+
 on recovery
     for each node j
         send Back(last_delivered[j]) to j, unless j = me
         send_unconfirmed(j)
-
-function send_unconfirmed(j)
-    for each entry unconfirmed[j, number] = msg, in order
-        send Data(number, msg) to j
 ANCHOR_END: pseudocode
 */
 

@@ -38,11 +38,6 @@ on request to send msg to j
     send Data(next[j], msg) to j
     next[j] ← next[j] + 1
 
-on timeout of Resend(j)
-    for each (number, msg) in unacknowledged[j]
-        send Data(number, msg) to j
-    start timer Resend(j)
-
 on receiving Data(number, msg) from sender
     if number is not in incoming[sender]
         add number to incoming[sender]
@@ -53,6 +48,11 @@ on receiving Ack(number) from j
     remove the entry with this number from unacknowledged[j]
     if unacknowledged[j] is empty
         cancel timer Resend(j)
+
+on timeout of Resend(j)
+    for each (number, msg) in unacknowledged[j]
+        send Data(number, msg) to j
+    start timer Resend(j)
 ANCHOR_END: pseudocode
 
 ANCHOR: pseudocode_window
@@ -281,13 +281,15 @@ impl<M: Value> Layer for Retransmit<M> {
         }
         ctx.set_timer(Resend(to), self.resend_after..self.resend_after + 1);
     }
+    // ANCHOR_END: handlers
 
+    // ANCHOR: recovery
     /// Starts a new incarnation, and stores this fact before any packet leaves.
     fn on_recovery(fresh: Self, restarts: Restarts, ctx: &mut Context<Self>) -> Self {
         ctx.store(Restarted);
         Retransmit { incarnation: restarts.0 + 1, ..fresh }
     }
-    // ANCHOR_END: handlers
+    // ANCHOR_END: recovery
 }
 
 /// On stable storage: how often this node has come back.

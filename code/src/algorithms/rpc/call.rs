@@ -36,17 +36,6 @@ on request to call server with args, once pending = none
     pending ← (server, args, tried: 0)
     try_once()
 
-function try_once()
-    pending.tried ← pending.tried + 1
-    send Request(number, pending.args) to pending.server
-    start timer Retry
-
-on timeout of Retry
-    if pending.tried = tries      -- the limit on attempts, if any
-        finish(TimedOut)
-    else
-        try_once()
-
 on receiving Request(k, args) from client         -- at the server
     result ← the server stub's reply to args
     send Response(k, result) to client
@@ -54,6 +43,17 @@ on receiving Request(k, args) from client         -- at the server
 on receiving Response(k, result)
     if pending ≠ none and k = number              -- ignore stale ones
         finish(result)
+
+on timeout of Retry
+    if pending.tried = tries      -- the limit on attempts, if any
+        finish(TimedOut)
+    else
+        try_once()
+
+function try_once()
+    pending.tried ← pending.tried + 1
+    send Request(number, pending.args) to pending.server
+    start timer Retry
 
 function finish(result)
     pending ← none

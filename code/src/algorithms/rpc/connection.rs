@@ -34,18 +34,24 @@ on request to call server with args
 on receiving Request(number, args) from client
     append (number, args) to jobs, and start executing it
 
-on finishing a job
-    for each job in jobs, oldest first
-        if job has a result
-            send Response(job.number, job.result) to client
-            remove job from jobs
-        else if matching = ByOrder
-            return            -- later responses must wait for this one
-
 on receiving Response(number, result) from server
     if matching = ByOrder
         number ← the lowest number in open
     deliver result to the call open[number], and remove it from open
+
+on finishing a job
+    if matching = ByNumber
+        respond(job)
+    else
+        respond_in_order()
+
+function respond_in_order()
+    while the oldest job in jobs has a result
+        respond(that job)
+
+function respond(job)
+    remove job from jobs
+    send Response(job.number, job.result) to client
 ANCHOR_END: pseudocode
 */
 
@@ -56,6 +62,7 @@ use crate::service::*;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+// ANCHOR: state
 /// How a client matches a response with its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Matching {
@@ -95,6 +102,7 @@ struct Job<P: Procedure> {
     args: P::Args,
     result: Option<P::Result>,
 }
+// ANCHOR_END: state
 
 impl<P: Procedure> Connection<P> {
     /// For a server with this procedure.
@@ -103,28 +111,30 @@ impl<P: Procedure> Connection<P> {
         Connection { matching, procedure, open, last_request: 0, jobs, last_job: 0 }
     }
 
-    // ANCHOR: answer
-    /// Sends every response to this client that may be sent, now that the job `done` has a result.
-    fn answer(&mut self, client: NodeId, done: u64, ctx: &mut Context<Self>) {
-        let mut answered = Vec::new();
-        let among =
-            if self.matching == Matching::ByOrder { 0..=self.last_job } else { done..=done };
-        for (&id, job) in self.jobs.range(among).filter(|(_, job)| job.client == client) {
-            match &job.result {
-                Some(result) => {
-                    ctx.send(client, Message::Response(job.number, result.clone()));
-                    answered.push(id);
-                }
-                // The responses to all later requests must wait for this one.
-                None => break,
+    // ANCHOR: respond
+    /// Responds to a client's finished jobs, up to its oldest unfinished one.
+    fn respond_in_order(&mut self, client: NodeId, ctx: &mut Context<Self>) {
+        let mut ready = Vec::new();
+        for (&id, job) in self.jobs.iter().filter(|(_, job)| job.client == client) {
+            if job.result.is_none() {
+                break; // All later responses must wait for this one.
             }
+            ready.push(id);
         }
-        for id in answered {
-            self.jobs.remove(&id);
+        for id in ready {
+            self.respond(id, ctx);
         }
     }
-    // ANCHOR_END: answer
 
+    /// Sends the result of a finished job, and forgets the job.
+    fn respond(&mut self, id: u64, ctx: &mut Context<Self>) {
+        if let Some(Job { client, number, result: Some(result), .. }) = self.jobs.remove(&id) {
+            ctx.send(client, Message::Response(number, result));
+        }
+    }
+    // ANCHOR_END: respond
+
+    // ANCHOR: response
     /// A response arrives at the client.
     fn on_response(
         &mut self,
@@ -141,6 +151,7 @@ impl<P: Procedure> Connection<P> {
             ctx.indicate(CallEvent::Return { op, result: Ok(result) });
         }
     }
+    // ANCHOR_END: response
 }
 
 impl<P: Procedure> Layer for Connection<P> {
@@ -150,6 +161,7 @@ impl<P: Procedure> Layer for Connection<P> {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: handlers
     /// The application of the client makes a call.
     fn on_request(&mut self, Call { op, to, args }: Call<P::Args>, ctx: &mut Context<Self>) {
         self.last_request += 1;
@@ -175,7 +187,9 @@ impl<P: Procedure> Layer for Connection<P> {
             Message::Response(number, result) => self.on_response(from, number, result, ctx),
         }
     }
+    // ANCHOR_END: handlers
 
+    // ANCHOR: finish
     /// The server has finished the work for a request.
     fn on_timeout(&mut self, Work(id): Work, ctx: &mut Context<Self>) {
         if let Some(job) = self.jobs.get_mut(&id) {
@@ -183,9 +197,13 @@ impl<P: Procedure> Layer for Connection<P> {
             let result = self.procedure.execute(&args);
             job.result = Some(result.clone());
             ctx.indicate(CallEvent::Executed { client, args, result });
-            self.answer(client, id, ctx);
+            match self.matching {
+                Matching::ByNumber => self.respond(id, ctx),
+                Matching::ByOrder => self.respond_in_order(client, ctx),
+            }
         }
     }
+    // ANCHOR_END: finish
 
     /// Crash-stop: a node that comes back is a new one.
     fn on_recovery(fresh: Self, (): (), _: &mut Context<Self>) -> Self {

@@ -1,4 +1,4 @@
-//! Remote procedure calls: from bytes on a connection to a call that is executed at most once.
+//! Remote procedure calls: from bytes on a connection to calls that the server deduplicates.
 //!
 //! The server is slow, so the client repeats its request, but the card is charged only once:
 //!

@@ -27,7 +27,9 @@ on request to call f(args) on server          -- client stub
     send (the name of f, marshal(args)) to server
 
 on receiving (name, args) from client         -- server stub
-    result ← execute(name, unmarshal(args))   -- the real function
+    start executing name(unmarshal(args))     -- the real function
+
+on that function returning result             -- server stub
     reply to client with marshal(result)
 
 on receiving the result of a call             -- client stub
@@ -107,19 +109,44 @@ where
     P: Procedure,
     F: Format<P::Args> + Format<P::Result>,
 {
-    /// The server begins to work on a call. The timer runs out when the work is done.
-    fn begin(&mut self, caller: Caller, args: P::Args, ctx: &mut Context<Self>) {
-        let takes = self.procedure.takes(&args);
-        self.last_job += 1;
-        self.jobs.insert(self.last_job, (caller, args));
-        ctx.set_timer(Work(self.last_job), takes..takes + 1);
+    // ANCHOR: called
+    /// Server stub: unmarshals the arguments, and starts the work, which a timer simulates.
+    fn on_called(&mut self, caller: Caller, args: &MarshalledArgs<P, F>, ctx: &mut Context<Self>) {
+        match F::unmarshal(args) {
+            Ok(args) => {
+                let takes = self.procedure.takes(&args);
+                self.last_job += 1;
+                self.jobs.insert(self.last_job, (caller, args));
+                ctx.set_timer(Work(self.last_job), takes..takes + 1);
+            }
+            Err(why) => {
+                let result = Err(Failure::Unreadable(why));
+                ctx.request(Exchange::Reply { caller, result });
+            }
+        }
     }
+    // ANCHOR_END: called
+
+    // ANCHOR: returned
+    /// Client stub: unmarshals the result, and returns it to the application.
+    fn on_return(
+        op: OpId,
+        result: Result<MarshalledResult<P, F>, Failure>,
+        ctx: &mut Context<Self>,
+    ) {
+        let result = match result {
+            Ok(marshalled) => F::unmarshal(&marshalled).map_err(Failure::Unreadable),
+            Err(failure) => Err(failure),
+        };
+        ctx.indicate(CallEvent::Return { op, result });
+    }
+    // ANCHOR_END: returned
 }
 
-/// How arguments travel.
-type ArgsWire<P, F> = <F as Format<<P as Procedure>::Args>>::Wire;
-/// How results travel.
-type ResultWire<P, F> = <F as Format<<P as Procedure>::Result>>::Wire;
+/// The arguments of the procedure `P` in the format `F`.
+type MarshalledArgs<P, F> = <F as Format<<P as Procedure>::Args>>::Wire;
+/// The result of the procedure `P` in the format `F`.
+type MarshalledResult<P, F> = <F as Format<<P as Procedure>::Result>>::Wire;
 
 impl<P, F> Layer for Stub<P, F>
 where
@@ -127,53 +154,38 @@ where
     F: Format<P::Args> + Format<P::Result>,
 {
     type Implements = RemoteCall<P::Args, P::Result>;
-    type Uses = RequestResponse<ArgsWire<P, F>, ResultWire<P, F>>;
+    type Uses = RequestResponse<MarshalledArgs<P, F>, MarshalledResult<P, F>>;
     type Timer = Work;
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
     // ANCHOR: call
-    /// The application of the client makes a call.
+    /// Client stub: marshals the arguments in the format `F`, and sends them.
     fn on_request(&mut self, Call { op, to, args }: Call<P::Args>, ctx: &mut Context<Self>) {
-        let args = <F as Format<P::Args>>::marshal(&args);
-        ctx.request(Exchange::Call(Call { op, to, args }));
+        ctx.request(Exchange::Call(Call { op, to, args: F::marshal(&args) }));
     }
     // ANCHOR_END: call
 
-    // ANCHOR: receive
     /// A call reaches the server, or a call of the client has ended.
     fn on_receive(
         &mut self,
-        event: Exchanged<ArgsWire<P, F>, ResultWire<P, F>>,
+        event: Exchanged<MarshalledArgs<P, F>, MarshalledResult<P, F>>,
         ctx: &mut Context<Self>,
     ) {
         match event {
-            Exchanged::Called { caller, args } => match <F as Format<P::Args>>::unmarshal(&args) {
-                Ok(args) => self.begin(caller, args, ctx),
-                Err(why) => {
-                    let result = Err(Failure::Unreadable(why));
-                    ctx.request(Exchange::Reply { caller, result });
-                }
-            },
-            Exchanged::Return(Return { op, result }) => {
-                let result = result.and_then(|wire| {
-                    let read = <F as Format<P::Result>>::unmarshal(&wire);
-                    read.map_err(Failure::Unreadable)
-                });
-                ctx.indicate(CallEvent::Return { op, result });
-            }
+            Exchanged::Called { caller, args } => self.on_called(caller, &args, ctx),
+            Exchanged::Return(Return { op, result }) => Self::on_return(op, result, ctx),
         }
     }
-    // ANCHOR_END: receive
 
     // ANCHOR: work
-    /// The server has done the work.
+    /// Server stub: the work is done, so it replies with the marshalled result.
     fn on_timeout(&mut self, Work(job): Work, ctx: &mut Context<Self>) {
         if let Some((caller, args)) = self.jobs.remove(&job) {
             let result = self.procedure.execute(&args);
-            let wire = <F as Format<P::Result>>::marshal(&result);
+            let marshalled = F::marshal(&result);
             ctx.indicate(CallEvent::Executed { client: caller.client, args, result });
-            ctx.request(Exchange::Reply { caller, result: Ok(wire) });
+            ctx.request(Exchange::Reply { caller, result: Ok(marshalled) });
         }
     }
     // ANCHOR_END: work

@@ -75,13 +75,13 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "rpc/connection.rs" of "shared-connection-by-order" {
         "connection-as-they-come" breaks "rpc::no_creation": "the server sends each response as soon as it is ready, although the client matches responses by their order",
-            - "None => break,"
-            + "None => {}";
+            - "Matching::ByOrder => self.respond_in_order(client, ctx),"
+            + "Matching::ByOrder => self.respond(id, ctx),";
         "connection-one-at-a-time" breaks "rpc::termination_if_nobody_crashes": "the server sends only one response when some work is done, even if several are ready",
-            - "                    answered.push(id);
+            - "            ready.push(id);
 "
-            + "                    answered.push(id);
-                    break;
+            + "            ready.push(id);
+            break;
 ";
         "connection-newest-first" breaks "rpc::no_creation": "the client matches a response with its newest request instead of its oldest",
             - "let oldest = of_server.next().map(|(&(_, oldest), _)| oldest);"
@@ -89,8 +89,9 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "rpc/connection.rs" of "shared-connection-by-number" {
         "connection-no-number-in-answer" breaks "rpc::no_creation": "the server responds in any order, but leaves the number out of the response",
-            - "Message::Response(job.number, result.clone())"
-            + "Message::Response(None, result.clone())";
+            - "ctx.send(client, Message::Response(number, result));"
+            + "let _ = number;
+            ctx.send(client, Message::Response(None, result));";
     }
     in "rpc/framing.rs" of "framed-link" {
         "framing-piece-is-message" breaks "reliable_link::delivery": "the receiver throws away the rest of a chunk when a message ends in it, as if every chunk began with a new message",
