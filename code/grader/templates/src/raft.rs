@@ -44,7 +44,11 @@ pub(crate) const RAFT: Template = Template {
         ),
         (
             "on_forward",
-            "As the leader, extend the log by the message if it is the next one of that node, and see whether it can be committed. Keep a message that arrives early in `buffer`, and append it when its turn comes.",
+            "As the leader, extend the log by the entries that `in_order` returns, if any, and see whether they can be committed.",
+        ),
+        (
+            "in_order",
+            "Return an entry for the message if it is the next one of that node. Keep a message that arrives early in `buffer`, and return it when its turn comes.",
         ),
         (
             "extend_log",
@@ -123,6 +127,7 @@ pub(crate) const RAFT: Template = Template {
             write: &[
                 "broadcast",
                 "on_forward",
+                "in_order",
                 "extend_log",
                 "on_log_request",
                 "append_entries",

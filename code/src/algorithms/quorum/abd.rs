@@ -31,15 +31,24 @@ initially
 initially, on stable storage
     last_set ← 0                      -- used by the single writer
 
-on request to write value to key, as a new operation op
-    store last_set ← last_set + 1
-    phases[op] ← Writing(key, (stamp: last_set, value), {}, done)
+on request to perform call, as a new operation op
+    if call is Get(key)
+        phases[op] ← Reading(key, {})
+    else if call is Set(key, value)
+        store last_set ← last_set + 1
+        pair ← (stamp: last_set, value)
+        phases[op] ← Writing(key, pair, {}, done)
     ask(op)
 
-on request to read key, as a new operation op
-    phases[op] ← Reading(key, {})
-    ask(op)
+function ask(op)                      -- also on timeout of op
+    if phases[op] is Reading(key, answers)
+        send Get(op, key) to each replica not in answers
+    else if phases[op] is Writing(key, pair, have_it, result)
+        send Set(op, key, pair) to each replica not in have_it
+    start timer for op                -- cancelled when op finishes
+ANCHOR_END: pseudocode
 
+ANCHOR: pseudocode_responses
 on receiving Answer(op, pair) from sender
     if phases[op] is Reading(key, answers)
         answers[sender] ← pair
@@ -57,14 +66,7 @@ on receiving Ok(op) from sender
         add sender to have_it
         if have_it is a majority
             remove op from phases, and return result
-
-function ask(op)                      -- also on timeout of op
-    if phases[op] is Reading(key, answers)
-        send Get(op, key) to each replica not in answers
-    else if phases[op] is Writing(key, pair, have_it, result)
-        send Set(op, key, pair) to each replica not in have_it
-    start timer for op                -- cancelled when op finishes
-ANCHOR_END: pseudocode
+ANCHOR_END: pseudocode_responses
 
 ANCHOR: pseudocode_replica
 initially, on stable storage
@@ -121,15 +123,18 @@ pub struct Abd<V> {
     last_set: Timestamp,
     replica: Replica<V, Timestamp>,
 }
+// ANCHOR_END: state
 
+// ANCHOR: phase
 /// The state of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 enum Phase<V> {
-    /// Phase 1 of a get waits for answers. These have arrived.
-    Reading(Key, BTreeMap<NodeId, Stamped<V>>),
-    /// A set, or phase 2 of a get, waits until a majority has the value. These replicas have it.
-    Writing(Key, Stamped<V>, BTreeSet<NodeId>, RegisterResult<V>),
+    /// Phase 1 of a get waits for `answers` from a majority.
+    Reading { key: Key, answers: BTreeMap<NodeId, Stamped<V>> },
+    /// A set, or phase 2 of a get, waits until a majority has `pair`, and then returns `result`.
+    Writing { key: Key, pair: Stamped<V>, have_it: BTreeSet<NodeId>, result: RegisterResult<V> },
 }
+// ANCHOR_END: phase
 
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -146,7 +151,6 @@ pub enum RegisterWrite<V> {
     /// The replica adopts this value.
     Has(Key, Stamped<V>),
 }
-// ANCHOR_END: state
 
 impl<V: Value> Abd<V> {
     /// Makes a node for these replicas. A client asks again after `patience`.
@@ -167,21 +171,21 @@ impl<V: Value> Abd<V> {
     /// Phase 1 of a get: a replica has answered. A majority of answers is enough to go on.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
         let enough = self.majority();
-        let Some(Phase::Reading(key, answers)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Reading { key, answers }) = self.phases.get_mut(&op) else { return };
         answers.insert(from, pair);
         if answers.len() < enough {
             return;
         }
         let newest = answers.values().max_by_key(|answer| answer.stamp);
         let newest = newest.cloned().unwrap_or_default();
-        let has_it = |(_, answer): &(&NodeId, &Stamped<V>)| answer.stamp == newest.stamp;
-        let have_it: BTreeSet<_> = answers.iter().filter(has_it).map(|(node, _)| *node).collect();
+        answers.retain(|_, answer| answer.stamp == newest.stamp);
+        let have_it: BTreeSet<_> = answers.keys().copied().collect();
         let result = RegisterResult::Got(newest.value.clone());
         if have_it.len() >= enough {
             self.end(op, result, ctx);
         } else {
             let key = *key;
-            self.phases.insert(op, Phase::Writing(key, newest, have_it, result));
+            self.phases.insert(op, Phase::Writing { key, pair: newest, have_it, result });
             self.ask(op, ctx);
         }
     }
@@ -191,7 +195,7 @@ impl<V: Value> Abd<V> {
     /// A replica has acknowledged a value: the operation ends when a majority has it.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let enough = self.majority();
-        let Some(Phase::Writing(_, _, have_it, result)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Writing { have_it, result, .. }) = self.phases.get_mut(&op) else { return };
         have_it.insert(from);
         if have_it.len() >= enough {
             let result = result.clone();
@@ -213,10 +217,10 @@ impl<V: Value> Abd<V> {
         let Some(phase) = self.phases.get(&op) else { return };
         for &node in &self.replicas {
             match phase {
-                Phase::Reading(key, answers) if !answers.contains_key(&node) => {
+                Phase::Reading { key, answers } if !answers.contains_key(&node) => {
                     ctx.send(node, Packet::Get(op, *key));
                 }
-                Phase::Writing(key, pair, have_it, _) if !have_it.contains(&node) => {
+                Phase::Writing { key, pair, have_it, .. } if !have_it.contains(&node) => {
                     ctx.send(node, Packet::Set(op, *key, pair.clone()));
                 }
                 _ => {}
@@ -259,12 +263,12 @@ impl<V: Value> Layer for Abd<V> {
     /// The application sets a register or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let phase = match call {
-            RegisterOp::Get(key) => Phase::Reading(key, BTreeMap::new()),
+            RegisterOp::Get(key) => Phase::Reading { key, answers: BTreeMap::new() },
             RegisterOp::Set(key, value) => {
                 self.last_set += 1;
                 ctx.store(RegisterWrite::Numbered(self.last_set));
                 let pair = Stamped { stamp: self.last_set, value: Some(value) };
-                Phase::Writing(key, pair, BTreeSet::new(), RegisterResult::Done)
+                Phase::Writing { key, pair, have_it: BTreeSet::new(), result: RegisterResult::Done }
             }
         };
         self.phases.insert(op, phase);
@@ -272,6 +276,7 @@ impl<V: Value> Layer for Abd<V> {
     }
     // ANCHOR_END: request
 
+    // ANCHOR: receive
     /// A packet arrives at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -285,6 +290,7 @@ impl<V: Value> Layer for Abd<V> {
             Packet::Ok(op) => self.on_ok(from, op, ctx),
         }
     }
+    // ANCHOR_END: receive
 
     /// Some replicas have not answered in time, so the client asks them again.
     fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {

@@ -22,25 +22,28 @@
 
 /*
 ANCHOR: pseudocode
--- Replicas, reads and phase 2 are as with a single writer, but stamps
--- are pairs (number, node), and ask(op) ignores the value in Reading.
-
 initially, on stable storage
     last_set ← 0                 -- the greatest number this node has used
 
-on request to write value to key, as a new operation op
-    phases[op] ← Reading(key, value, {})    -- phase 1, as for a read
+on request to perform call, as a new operation op
+    phases[op] ← Reading(call, {})     -- for a Set too
     ask(op)
 
 on receiving Answer(op, pair) from sender
-    if phases[op] is Reading(key, value, answers), for a write
+    if phases[op] is Reading(call, answers)
         answers[sender] ← pair
         if a majority of the replicas are in answers
-            number ← the greatest number among the stamps in answers
-            store last_set ← max(number, last_set) + 1
-            pair ← (stamp: (last_set, me), value)
-            phases[op] ← Writing(key, pair, {}, done)
-            ask(op)
+            newest ← the pair in answers with the greatest stamp
+            if call is Get(key)
+                write back newest, as with a single writer
+            else if call is Set(key, value)
+                write_after(newest.stamp, op, key, value)
+
+function write_after(stamp, op, key, value)
+    store last_set ← max(the number in stamp, last_set) + 1
+    pair ← (stamp: (last_set, me), value)
+    phases[op] ← Writing(key, pair, {}, done)
+    ask(op)
 ANCHOR_END: pseudocode
 */
 
@@ -65,14 +68,16 @@ pub struct AbdMultiWriter<V> {
     replica: Replica<V, Timestamp>,
 }
 
+// ANCHOR: phase
 /// The state of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 enum Phase<V> {
-    /// Phase 1 waits for answers. These have arrived. A set already has its value.
-    Reading(Key, Option<V>, BTreeMap<NodeId, Stamped<V>>),
-    /// Phase 2 waits until a majority has the value. These replicas have it.
-    Writing(Key, Stamped<V>, BTreeSet<NodeId>, RegisterResult<V>),
+    /// Phase 1 of a get or a set waits for `answers` from a majority.
+    Reading { call: RegisterOp<V>, answers: BTreeMap<NodeId, Stamped<V>> },
+    /// Phase 2 waits until a majority has `pair`, and then returns `result`.
+    Writing { key: Key, pair: Stamped<V>, have_it: BTreeSet<NodeId>, result: RegisterResult<V> },
 }
+// ANCHOR_END: phase
 
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -103,38 +108,64 @@ impl<V: Value> AbdMultiWriter<V> {
     /// Phase 1 of gets and sets: a replica has answered. A majority of answers is enough to go on.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
         let enough = self.majority();
-        let Some(Phase::Reading(key, value, answers)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Reading { call, answers }) = self.phases.get_mut(&op) else { return };
         answers.insert(from, pair);
         if answers.len() < enough {
             return;
         }
         let newest = answers.values().max_by_key(|answer| answer.stamp);
         let newest = newest.cloned().unwrap_or_default();
-        let has_it = |(_, answer): &(&NodeId, &Stamped<V>)| answer.stamp == newest.stamp;
-        let have_it: BTreeSet<_> = answers.iter().filter(has_it).map(|(node, _)| *node).collect();
-        let (key, value) = (*key, value.clone());
-        if value.is_some() {
-            let number = newest.stamp.0.max(self.last_set) + 1;
-            self.last_set = number;
-            ctx.store(RegisterWrite::Numbered(number));
-            let pair = Stamped { stamp: Timestamp(number, ctx.me.0), value };
-            let phase = Phase::Writing(key, pair, BTreeSet::new(), RegisterResult::Done);
-            self.phases.insert(op, phase);
-            self.ask(op, ctx);
-        } else if have_it.len() >= enough {
-            self.end(op, RegisterResult::Got(newest.value), ctx);
+        match call.clone() {
+            RegisterOp::Get(key) => {
+                answers.retain(|_, answer| answer.stamp == newest.stamp);
+                let have_it = answers.keys().copied().collect();
+                self.write_back(op, key, newest, have_it, ctx);
+            }
+            RegisterOp::Set(key, value) => self.write_after(newest.stamp, op, key, value, ctx),
+        }
+    }
+
+    /// Phase 2 of a set: writes the value with an unused timestamp that is greater than `stamp`.
+    fn write_after(
+        &mut self,
+        stamp: Timestamp,
+        op: OpId,
+        key: Key,
+        value: V,
+        ctx: &mut Context<Self>,
+    ) {
+        let number = stamp.0.max(self.last_set) + 1;
+        self.last_set = number;
+        ctx.store(RegisterWrite::Numbered(number));
+        let pair = Stamped { stamp: Timestamp(number, ctx.me.0), value: Some(value) };
+        let result = RegisterResult::Done;
+        self.phases.insert(op, Phase::Writing { key, pair, have_it: BTreeSet::new(), result });
+        self.ask(op, ctx);
+    }
+    // ANCHOR_END: answer
+
+    /// Phase 2 of a get: returns the value once a majority has it.
+    fn write_back(
+        &mut self,
+        op: OpId,
+        key: Key,
+        pair: Stamped<V>,
+        have_it: BTreeSet<NodeId>,
+        ctx: &mut Context<Self>,
+    ) {
+        let result = RegisterResult::Got(pair.value.clone());
+        if have_it.len() >= self.majority() {
+            self.end(op, result, ctx);
         } else {
-            let result = RegisterResult::Got(newest.value.clone());
-            self.phases.insert(op, Phase::Writing(key, newest, have_it, result));
+            self.phases.insert(op, Phase::Writing { key, pair, have_it, result });
             self.ask(op, ctx);
         }
     }
-    // ANCHOR_END: answer
 
     /// A replica has acknowledged a value: the operation ends when a majority has it.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let enough = self.majority();
-        let Some(Phase::Writing(_, _, have_it, result)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Writing { have_it, result, .. }) = self.phases.get_mut(&op) else { return };
         have_it.insert(from);
         if have_it.len() >= enough {
             let result = result.clone();
@@ -154,10 +185,11 @@ impl<V: Value> AbdMultiWriter<V> {
         let Some(phase) = self.phases.get(&op) else { return };
         for &node in &self.replicas {
             match phase {
-                Phase::Reading(key, _, answers) if !answers.contains_key(&node) => {
+                Phase::Reading { call, answers } if !answers.contains_key(&node) => {
+                    let (RegisterOp::Get(key) | RegisterOp::Set(key, _)) = call;
                     ctx.send(node, Packet::Get(op, *key));
                 }
-                Phase::Writing(key, pair, have_it, _) if !have_it.contains(&node) => {
+                Phase::Writing { key, pair, have_it, .. } if !have_it.contains(&node) => {
                     ctx.send(node, Packet::Set(op, *key, pair.clone()));
                 }
                 _ => {}
@@ -179,15 +211,13 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
+    // ANCHOR: request
     /// The application sets a register or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
-        let phase = match call {
-            RegisterOp::Get(key) => Phase::Reading(key, None, BTreeMap::new()),
-            RegisterOp::Set(key, value) => Phase::Reading(key, Some(value), BTreeMap::new()),
-        };
-        self.phases.insert(op, phase);
+        self.phases.insert(op, Phase::Reading { call, answers: BTreeMap::new() });
         self.ask(op, ctx);
     }
+    // ANCHOR_END: request
 
     /// A packet arrives at a replica or at a client.
     fn on_receive(

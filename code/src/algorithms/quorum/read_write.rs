@@ -25,35 +25,43 @@
 
 /*
 ANCHOR: pseudocode
+initially
+    phases ← {}                       -- the unfinished operations
 initially, on stable storage
     clock ← 0                         -- a Lamport clock
 
-on request to write value to key, as a new operation op
-    store clock ← clock + 1
-    pair ← (stamp: (clock, me), value)
-    have_it[op] ← {}
-    send Set(op, key, pair) to every replica, and start timer for op
+on request to perform call, as a new operation op
+    if call is Get(key)
+        phases[op] ← Reading(key, {})
+    else if call is Set(key, value)
+        store clock ← clock + 1
+        pair ← (stamp: (clock, me), value)
+        phases[op] ← Writing(key, pair, {})
+    ask(op)
 
-on receiving Ok(op) from sender, if op is an unfinished write
-    add sender to have_it[op]
-    if have_it[op] has w members
-        finish op
-
-on request to read key, as a new operation op
-    answers[op] ← {}
-    send Get(op, key) to every replica, and start timer for op
-
-on receiving Answer(op, pair) from sender, if op is an unfinished read
-    answers[op][sender] ← pair
-    if answers[op] has r entries
-        newest ← the pair in answers[op] with the greatest stamp
-        store clock ← max(clock, the number in newest.stamp)
-        finish op, returning newest.value
-
-on timeout of op, if op is unfinished -- a crash abandons operations
-    resend its message to the replicas that have not replied
-    start timer for op
+function ask(op)                      -- also on timeout of op
+    if phases[op] is Reading(key, answers)
+        send Get(op, key) to each replica not in answers
+    else if phases[op] is Writing(key, pair, have_it)
+        send Set(op, key, pair) to each replica not in have_it
+    start timer for op                -- cancelled when op finishes
 ANCHOR_END: pseudocode
+
+ANCHOR: pseudocode_responses
+on receiving Ok(op) from sender
+    if phases[op] is Writing(key, pair, have_it)
+        add sender to have_it
+        if have_it has w members
+            remove op from phases, and return done
+
+on receiving Answer(op, pair) from sender
+    if phases[op] is Reading(key, answers)
+        answers[sender] ← pair
+        if answers has r entries
+            newest ← the pair in answers with the greatest stamp
+            store clock ← max(clock, the number in newest.stamp)
+            remove op from phases, and return newest.value
+ANCHOR_END: pseudocode_responses
 
 ANCHOR: pseudocode_repair
 function repair(op, key, newest)      -- called when a read has finished
@@ -112,15 +120,18 @@ pub struct Quorum<V> {
     clock: u64,
     replica: Replica<V, Timestamp>,
 }
+// ANCHOR_END: state
 
+// ANCHOR: phase
 /// The state of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 enum Phase<V> {
     /// A get, with the answers that have arrived.
-    Reading(Key, BTreeMap<NodeId, Stamped<V>>),
+    Reading { key: Key, answers: BTreeMap<NodeId, Stamped<V>> },
     /// A set, with the replicas that have acknowledged it.
-    Writing(Key, Stamped<V>, BTreeSet<NodeId>),
+    Writing { key: Key, pair: Stamped<V>, have_it: BTreeSet<NodeId> },
 }
+// ANCHOR_END: phase
 
 /// The state on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -137,7 +148,6 @@ pub enum RegisterWrite<V> {
     /// The replica has this value now.
     Has(Key, Stamped<V>),
 }
-// ANCHOR_END: state
 
 impl<V: Value> Quorum<V> {
     /// Makes a node for these replicas, with majorities as quorums. A client asks again after
@@ -173,7 +183,7 @@ impl<V: Value> Quorum<V> {
     // ANCHOR: ok
     /// A replica has acknowledged a set, which ends if enough of them have.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
-        let Some(Phase::Writing(_, _, have_it)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Writing { have_it, .. }) = self.phases.get_mut(&op) else { return };
         have_it.insert(from);
         if have_it.len() >= self.write {
             self.end(op, RegisterResult::Done, ctx);
@@ -184,7 +194,7 @@ impl<V: Value> Quorum<V> {
     // ANCHOR: answer
     /// A replica has answered a get, which ends if enough of them have.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
-        let Some(Phase::Reading(key, answers)) = self.phases.get_mut(&op) else { return };
+        let Some(Phase::Reading { key, answers }) = self.phases.get_mut(&op) else { return };
         answers.insert(from, pair);
         if answers.len() < self.read {
             return;
@@ -227,10 +237,10 @@ impl<V: Value> Quorum<V> {
         let Some(phase) = self.phases.get(&op) else { return };
         for &node in &self.replicas {
             match phase {
-                Phase::Reading(key, answers) if !answers.contains_key(&node) => {
+                Phase::Reading { key, answers } if !answers.contains_key(&node) => {
                     ctx.send(node, Packet::Get(op, *key));
                 }
-                Phase::Writing(key, pair, have_it) if !have_it.contains(&node) => {
+                Phase::Writing { key, pair, have_it } if !have_it.contains(&node) => {
                     ctx.send(node, Packet::Set(op, *key, pair.clone()));
                 }
                 _ => {}
@@ -238,6 +248,7 @@ impl<V: Value> Quorum<V> {
         }
         ctx.set_timer(op, self.patience..self.patience + 1);
     }
+    // ANCHOR_END: ask
 
     /// Ends the operation, and returns its result to the application.
     fn end(&mut self, op: OpId, result: RegisterResult<V>, ctx: &mut Context<Self>) {
@@ -245,7 +256,6 @@ impl<V: Value> Quorum<V> {
         ctx.cancel_timer(op);
         ctx.indicate(Return { op, result });
     }
-    // ANCHOR_END: ask
 
     // ANCHOR: replica
     /// A replica stores a value if it is newer than its own, and acknowledges it in any case.
@@ -276,12 +286,13 @@ impl<V: Value> Layer for Quorum<V> {
     /// The application sets a register, or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let phase = match call {
-            RegisterOp::Get(key) => Phase::Reading(key, BTreeMap::new()),
+            RegisterOp::Get(key) => Phase::Reading { key, answers: BTreeMap::new() },
             RegisterOp::Set(key, value) => {
                 self.clock += 1;
                 ctx.store(RegisterWrite::Clock(self.clock));
                 let stamp = Timestamp(self.clock, ctx.me.0);
-                Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
+                let pair = Stamped { stamp, value: Some(value) };
+                Phase::Writing { key, pair, have_it: BTreeSet::new() }
             }
         };
         self.phases.insert(op, phase);
@@ -289,6 +300,7 @@ impl<V: Value> Layer for Quorum<V> {
     }
     // ANCHOR_END: request
 
+    // ANCHOR: receive
     /// A packet arrives, at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -302,6 +314,7 @@ impl<V: Value> Layer for Quorum<V> {
             Packet::Ok(op) => self.on_ok(from, op, ctx),
         }
     }
+    // ANCHOR_END: receive
 
     /// Some replicas have not answered: asks them again.
     fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {

@@ -11,6 +11,7 @@ use std::ops::Deref;
 /// four bits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Part(pub Vec<u8>);
+// ANCHOR_END: part
 
 /// The number of smaller parts in a part: one for each value of the next digit.
 pub const PARTS: u8 = 16;
@@ -29,11 +30,14 @@ impl Part {
         self.0.len() == DIGITS
     }
     fn contains(&self, hash: u64) -> bool {
-        let digit = |place: usize| (hash >> (60 - 4 * place)) as u8 & 15;
-        self.0.iter().enumerate().all(|(place, wanted)| digit(place) == *wanted)
+        self.0.iter().enumerate().all(|(place, wanted)| digit(hash, place) == *wanted)
     }
 }
-// ANCHOR_END: part
+
+/// Returns a hexadecimal digit of a hash, counted from the left.
+fn digit(hash: u64, place: usize) -> u8 {
+    (hash >> (60 - 4 * place)) as u8 & 15
+}
 
 /// Returns the records of a part, by a scan. [`MerkleTree::part`] looks them up.
 pub fn records_in<'a, K: Hash, R>(
@@ -76,8 +80,8 @@ pub struct MerkleTree<K, R> {
     records: BTreeMap<K, R>,
     /// The keys by their hashes, so that those of a part are neighbours. `None` only bounds ranges.
     keys: BTreeSet<(u64, Option<K>)>,
-    /// The known results of `hashes_in`, by the number of digits and the least hash of the part.
-    hashes: BTreeMap<(usize, u64), Vec<u64>>,
+    /// The known results of `hashes_in`, by the digits of the part.
+    hashes: BTreeMap<Vec<u8>, Vec<u64>>,
 }
 // ANCHOR_END: tree
 
@@ -95,17 +99,19 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
             self.insert(key, record);
         }
     }
-    // ANCHOR: hash
+    // ANCHOR: insert
     /// Adds or replaces a record, and forgets the hashes on its path to the root.
     pub fn insert(&mut self, key: K, record: R) {
-        let path = hash(&key);
+        let key_hash = hash(&key);
+        let path: [u8; DIGITS] = std::array::from_fn(|place| digit(key_hash, place));
         for digits in 0..DIGITS {
-            self.hashes.remove(&(digits, path & !(u64::MAX >> (4 * digits))));
+            self.hashes.remove(&path[..digits]);
         }
         if self.records.insert(key.clone(), record).is_none() {
-            self.keys.insert((path, Some(key)));
+            self.keys.insert((key_hash, Some(key)));
         }
     }
+    // ANCHOR_END: insert
     /// Returns the records of a part.
     pub fn part(&self, part: &Part) -> BTreeMap<&K, &R> {
         self.keys_in(part).map(|key| (key, &self.records[key])).collect()
@@ -114,21 +120,21 @@ impl<K: Clone + Ord + Hash, R: Hash> MerkleTree<K, R> {
     pub fn is_leaf(&self, part: &Part) -> bool {
         part.is_smallest() || self.keys_in(part).nth(FEW).is_none()
     }
+    // ANCHOR: hash
     /// Returns the hashes of the smaller parts of a part, and remembers them until it changes.
     pub fn hashes_in(&mut self, part: &Part) -> Vec<u64> {
-        let place = (part.0.len(), least_hash(part));
-        if let Some(known) = self.hashes.get(&place) {
+        if let Some(known) = self.hashes.get(&part.0) {
             return known.clone();
         }
         let mut hashes = Vec::new();
-        for part in part.parts() {
-            hashes.push(if self.is_leaf(&part) {
-                hash(&Vec::from_iter(self.part(&part)))
+        for subpart in part.parts() {
+            hashes.push(if self.is_leaf(&subpart) {
+                hash(&Vec::from_iter(self.part(&subpart)))
             } else {
-                hash(&self.hashes_in(&part))
+                hash(&self.hashes_in(&subpart))
             });
         }
-        self.hashes.insert(place, hashes.clone());
+        self.hashes.insert(part.0.clone(), hashes.clone());
         hashes
     }
     // ANCHOR_END: hash

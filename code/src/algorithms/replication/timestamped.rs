@@ -69,9 +69,11 @@ impl<V: Value + Ord> Register for LastWriterWins<V> {
     fn write(&self, me: NodeId, _: Time, value: Option<V>) -> Self {
         LastWriterWins { stamp: (self.stamp.0 + 1, me), value }
     }
+
     fn merge(&self, other: &Self) -> Self {
         if other.stamp > self.stamp { other.clone() } else { self.clone() }
     }
+
     fn values(&self) -> Vec<Option<V>> {
         if self.stamp.0 == 0 { vec![] } else { vec![self.value.clone()] }
     }
@@ -92,6 +94,7 @@ type Vector = BTreeMap<NodeId, u64>;
 /// by side.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MultiValue<V> {
+    /// The concurrent values, each under the timestamp of its write.
     siblings: BTreeMap<Vector, Option<V>>,
 }
 
@@ -99,13 +102,15 @@ impl<V: Value + Ord> Register for MultiValue<V> {
     type Written = V;
     fn write(&self, me: NodeId, _: Time, value: Option<V>) -> Self {
         let mut vector = Vector::new();
-        for (node, count) in self.siblings.keys().flatten() {
-            let known = vector.entry(*node).or_default();
-            *known = (*known).max(*count);
+        for seen in self.siblings.keys() {
+            for (&node, &count) in seen {
+                vector.insert(node, count.max(entry(&vector, node)));
+            }
         }
-        *vector.entry(me).or_default() += 1;
+        vector.insert(me, entry(&vector, me) + 1);
         MultiValue { siblings: [(vector, value)].into() }
     }
+
     fn merge(&self, other: &Self) -> Self {
         let mut siblings = self.siblings.clone();
         siblings.extend(other.siblings.clone());
@@ -113,6 +118,7 @@ impl<V: Value + Ord> Register for MultiValue<V> {
         siblings.retain(|one, _| !all.iter().any(|other| is_less(one, other)));
         MultiValue { siblings }
     }
+
     fn values(&self) -> Vec<Option<V>> {
         self.siblings.values().cloned().collect()
     }
@@ -120,8 +126,12 @@ impl<V: Value + Ord> Register for MultiValue<V> {
 
 /// Whether the write with the first timestamp happened before the one with the second.
 fn is_less(one: &Vector, other: &Vector) -> bool {
-    let most = |node| other.get(node).copied().unwrap_or(0);
-    one != other && one.iter().all(|(node, count)| *count <= most(node))
+    one != other && one.iter().all(|(&node, &count)| count <= entry(other, node))
+}
+
+/// Returns a node's entry in a vector, in which a missing entry counts as 0.
+fn entry(vector: &Vector, node: NodeId) -> u64 {
+    vector.get(&node).copied().unwrap_or(0)
 }
 // ANCHOR_END: multi_value
 

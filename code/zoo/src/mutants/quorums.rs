@@ -10,7 +10,7 @@ const MUTANTS: &[Mutant] = mutants! {
         "quorum-write-done-at-once" breaks "quorums::read_after_write": "a set completes as soon as the client has asked the replicas, before any of them has the value",
             - "        self.phases.insert(op, phase);
         self.ask(op, ctx);"
-            + "        let sets = matches!(phase, Phase::Writing(..));
+            + "        let sets = matches!(phase, Phase::Writing { .. });
         self.phases.insert(op, phase);
         self.ask(op, ctx);
         if sets {
@@ -59,7 +59,8 @@ const MUTANTS: &[Mutant] = mutants! {
             - "self.clock += 1;
                 ctx.store(RegisterWrite::Clock(self.clock));
                 let stamp = Timestamp(self.clock, ctx.me.0);
-                Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
+                let pair = Stamped { stamp, value: Some(value) };
+                Phase::Writing { key, pair, have_it: BTreeSet::new() }
             }
         };
         self.phases.insert(op, phase);
@@ -67,6 +68,7 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     // ANCHOR_END: request
 
+    // ANCHOR: receive
     /// A packet arrives, at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -77,7 +79,8 @@ const MUTANTS: &[Mutant] = mutants! {
             + "self.clock = 1;
                 ctx.store(RegisterWrite::Clock(self.clock));
                 let stamp = Timestamp(self.clock, ctx.me.0);
-                Phase::Writing(key, Stamped { stamp, value: Some(value) }, BTreeSet::new())
+                let pair = Stamped { stamp, value: Some(value) };
+                Phase::Writing { key, pair, have_it: BTreeSet::new() }
             }
         };
         self.phases.insert(op, phase);
@@ -85,6 +88,7 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     // ANCHOR_END: request
 
+    // ANCHOR: receive
     /// A packet arrives, at a replica or at a client.
     fn on_receive(
         &mut self,
@@ -102,7 +106,7 @@ const MUTANTS: &[Mutant] = mutants! {
 "
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         let number = self.clock + 1;
-        if let Some(Phase::Writing(_, pair, _)) = self.phases.get_mut(&op) {
+        if let Some(Phase::Writing { pair, .. }) = self.phases.get_mut(&op) {
             pair.stamp.0 = number;
             self.clock = number;
             ctx.store(RegisterWrite::Clock(self.clock));

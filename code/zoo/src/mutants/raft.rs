@@ -133,11 +133,11 @@ const MUTANTS: &[Mutant] = mutants! {
     in "raft/course/log.rs" of "raft" {
         // Parts 4 and 5.
         "raft-appends-whatever-comes" breaks "reliable_broadcast::no_duplication": "the leader appends every message that is forwarded to it, so a message that is forwarded again is in the log twice",
-            - "if self.current_role == Role::Leader && number == self.next_number(from) {"
-            + "if self.current_role == Role::Leader {";
+            - "if number == self.next_number(from) {"
+            + "if true {";
         "raft-appends-what-is-new" breaks "raft::fifo": "the leader appends a message although an earlier one from the same node is missing",
-            - "if self.current_role == Role::Leader && number == self.next_number(from) {"
-            + "if self.current_role == Role::Leader && number >= self.next_number(from) {";
+            - "if number == self.next_number(from) {"
+            + "if number >= self.next_number(from) {";
         "raft-forwards-once" breaks "raft::progress": "a node forwards a message only once, so a message that is lost on the way to the leader is never delivered",
             - "        self.forward_waiting(ctx);
         ctx.set_timer(Timer::Heartbeat, HEARTBEAT);"

@@ -24,7 +24,7 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "raft/course/log.rs" of "raft" {
         "raft-commits-to-its-own-end" breaks "": "a follower commits entries after the end of a request if its log has them: there are none, because each request carries the whole rest of the leader's log",
-            - "        let leader_commit = leader_commit.min(end);"
+            - "        let leader_commit = leader_commit.min(end as u64);"
             + "        let leader_commit = leader_commit.min(self.length());";
     }
     in "raft/course/mod.rs" of "raft" {

@@ -71,21 +71,21 @@ const MUTANTS: &[Mutant] = mutants! {
             LogResponse { term: self.current_term, ack: 0, success: false }";
         // Part 7.
         "raft-compares-the-first-entry" breaks "raft::state_machine_safety": "a follower compares only the first entry of the suffix with its own log, and keeps later entries that differ",
-            - "            let index = self.length().min(end) - 1;"
+            - "            let index = self.log.len().min(end) - 1;"
             + "            let index = prefix_len;";
         "raft-always-truncates" breaks "raft::committed_is_kept": "a follower discards everything after the prefix, so a request that arrives late removes entries that it has acknowledged since",
-            - "            if self.log[index as usize].term != suffix[(index - prefix_len) as usize].term {"
+            - "            if self.log[index].term != suffix[index - prefix_len].term {"
             + "            if index >= prefix_len {";
         "raft-never-truncates" breaks "raft::state_machine_safety": "a follower keeps its own entries where the leader has others",
-            - "        self.truncate(prefix_len + shared, ctx);"
+            - "        self.truncate(length, ctx);"
             + "        let _ = Self::truncate;";
         "raft-replaces-in-place" breaks "raft::log_matching": "a follower replaces the entries that differ, but keeps its own entries after them",
             - "                self.discard_conflicts(prefix_len, &suffix, ctx);
             }
         }
         for entry"
-            + "                let tail = self.log.split_off(index as usize + 1);
-                self.truncate(prefix_len, ctx);
+            + "                let tail = self.log.split_off(index + 1);
+                self.truncate(prefix_len as u64, ctx);
                 for entry in suffix.clone() {
                     self.append(entry, ctx);
                 }
@@ -97,7 +97,7 @@ const MUTANTS: &[Mutant] = mutants! {
         for entry";
         "raft-commit-forgotten" breaks "raft::progress": "a follower copies the leader's log, but never learns which entries are committed",
             - "        if leader_commit > self.commit_length {"
-            + "        if leader_commit > self.commit_length && prefix_len > self.length() {";
+            + "        if leader_commit > self.commit_length && prefix_len > self.log.len() {";
         // Part 8.
         "raft-never-backs-off" breaks "raft::progress": "the leader sends the same entries again after a rejection, so it never finds out where the two logs agree",
             - "            progress.sent_length -= 1;"

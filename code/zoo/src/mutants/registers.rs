@@ -13,12 +13,12 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        let result = RegisterResult::Got(newest.value.clone());
         if !have_it.is_empty() {";
         "abd-writes-back-to-the-wrong" breaks "registers::linearizable": "a get writes the value back to the replicas that have it, and not to those that have an older one",
-            - "answer.stamp == newest.stamp;"
-            + "answer.stamp != newest.stamp;";
+            - "answer.stamp == newest.stamp)"
+            + "answer.stamp != newest.stamp)";
         "abd-write-back-not-awaited" breaks "registers::linearizable": "a get writes the value back, but returns before a majority has acknowledged it",
-            - "            self.phases.insert(op, Phase::Writing(key, newest, have_it, result));
+            - "            self.phases.insert(op, Phase::Writing { key, pair: newest, have_it, result });
             self.ask(op, ctx);"
-            + "            self.phases.insert(op, Phase::Writing(key, newest, have_it, result.clone()));
+            + "            self.phases.insert(op, Phase::Writing { key, pair: newest, have_it, result: result.clone() });
             self.ask(op, ctx);
             self.end(op, result, ctx);";
         "abd-one-is-enough" breaks "registers::linearizable": "a set returns as soon as one replica has acknowledged it",
@@ -73,7 +73,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
 "
             + "    fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
-        let is_writing = |(_, phase): &(&OpId, &Phase<V>)| matches!(phase, Phase::Writing(..));
+        let is_writing = |(_, phase): &(&OpId, &Phase<V>)| matches!(phase, Phase::Writing { .. });
         let op = self.phases.iter().filter(is_writing).next_back().map_or(op, |(open, _)| *open);
 ";
         "abd-retry-renumbers" breaks "registers::linearizable": "a set gets a new number each time that the client sends it again",
@@ -81,7 +81,7 @@ const MUTANTS: &[Mutant] = mutants! {
 "
             + "    fn on_timeout(&mut self, op: OpId, ctx: &mut Context<Self>) {
         let stamp = self.last_set + 1;
-        if let Some(Phase::Writing(_, pair, _, RegisterResult::Done)) = self.phases.get_mut(&op) {
+        if let Some(Phase::Writing { pair, result: RegisterResult::Done, .. }) = self.phases.get_mut(&op) {
             pair.stamp = stamp;
             self.last_set = stamp;
             ctx.store(RegisterWrite::Numbered(stamp));
@@ -90,14 +90,14 @@ const MUTANTS: &[Mutant] = mutants! {
     }
     in "quorum/abd_multi_writer.rs" of "abd-multi-writer" {
         "multi-writer-no-question" breaks "registers::linearizable": "a set uses the writer's own counter, and does not ask which timestamps exist",
-            - "            let number = newest.stamp.0.max(self.last_set) + 1;"
-            + "            let number = self.last_set + 1;";
+            - "let number = stamp.0.max(self.last_set) + 1;"
+            + "let number = self.last_set + 1;";
         "multi-writer-no-name" breaks "registers::linearizable": "timestamps are numbers without the writer's name, so two sets can get the same one",
-            - "stamp: Timestamp(number, ctx.me.0), value }"
-            + "stamp: Timestamp(number, 0), value }";
+            - "stamp: Timestamp(number, ctx.me.0),"
+            + "stamp: Timestamp(number, 0),";
         "multi-writer-no-write-back" breaks "registers::linearizable": "a get does not write back the value that it returns",
-            - "        } else if have_it.len() >= enough {"
-            + "        } else if !have_it.is_empty() {";
+            - "if have_it.len() >= self.majority() {"
+            + "if !have_it.is_empty() {";
     }
     in "replication/compare_and_swap.rs" of "compare-and-swap" {
         "swap-get-is-local" breaks "registers::linearizable": "a replica answers a read from its own copy, without a broadcast",

@@ -64,7 +64,7 @@ const MUTANTS: &[Mutant] = mutants! {
             + "        let last = all.last().cloned();
         siblings.retain(|one, _| Some(one) == last.as_ref());";
         "siblings-own-entry-only" breaks "shared_map::overwritten": "the vector contains only the writer's own entry, so a write does not replace the values that it has seen",
-            - "        for (node, count) in self.siblings.keys().flatten() {"
-            + "        for (node, count) in self.siblings.keys().flatten().filter(|it| *it.0 == me) {";
+            - "for (&node, &count) in seen {"
+            + "for (&node, &count) in seen.iter().filter(|it| *it.0 == me) {";
     }
 };

@@ -59,8 +59,8 @@ const REGISTERS: &[Mutant] = mutants! {
 "
             + "";
         "abd-writer-has-it" breaks "on_request": "the writer counts itself as a replica that has the value",
-            - "Phase::Writing(key, pair, BTreeSet::new(), RegisterResult::Done)"
-            + "Phase::Writing(key, pair, BTreeSet::from([ctx.me]), RegisterResult::Done)";
+            - "have_it: BTreeSet::new()"
+            + "have_it: BTreeSet::from([ctx.me])";
     }
 };
 

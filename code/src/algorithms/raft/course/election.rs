@@ -36,7 +36,7 @@ ANCHOR_END: pseudocode
 ANCHOR: pseudocode_1
 on timeout of Election            -- no leader heard, or no winner
     store current_term ← current_term + 1, voted_for ← me
-    current_role ← Candidate
+    current_role ← Candidate, current_leader ← none
     votes_received ← {me}
     send VoteRequest(current_term, |log|, last_term(|log|)) to every node
     start timer Election
@@ -44,6 +44,8 @@ ANCHOR_END: pseudocode_1
 
 ANCHOR: pseudocode_2
 on receiving VoteRequest(c_term, c_log_length, c_log_term) from candidate
+    if candidate = me and current_role = Leader
+        return                    -- my own request, arriving late
     log_ok ← c_log_term > last_term(|log|) or
              (c_log_term = last_term(|log|) and c_log_length ≥ |log|)
     is_free ← voted_for ∈ {none, candidate}
@@ -58,13 +60,16 @@ ANCHOR: pseudocode_3
 on receiving VoteResponse(term, granted) from voter
     if current_role = Candidate and term = current_term and granted
         add voter to votes_received
-        if |votes_received| > n / 2
-            current_role ← Leader, current_leader ← me
-            cancel timer Election
-            for each node j
-                sent_length[j] ← |log|, acked_length[j] ← 0
-            for each follower ≠ me
-                replicate_log(follower)       -- part 5
+        if |votes_received| ≥ quorum()
+            lead()
+
+function lead()
+    current_role ← Leader, current_leader ← me
+    cancel timer Election
+    for each node j
+        sent_length[j] ← |log|, acked_length[j] ← 0
+    for each follower ≠ me
+        replicate_log(follower)       -- part 5
 ANCHOR_END: pseudocode_3
 */
 
@@ -74,13 +79,13 @@ use super::{
 use crate::layer::*;
 
 impl<M: Value> Raft<M> {
+    // ANCHOR: election
     /// Part 1: the node suspects the leader, or its last election has taken too long.
     pub(super) fn start_election(&mut self, ctx: &mut Context<Self>) {
-        self.current_leader = None;
-        // ANCHOR: election
-        // The election timer has expired. `vote` stores the term and the vote.
+        // `vote` stores the term and the vote.
         self.vote(self.current_term + 1, Some(ctx.me), ctx);
         self.current_role = Role::Candidate;
+        self.current_leader = None;
         self.votes_received = [ctx.me].into();
         let request = VoteRequest {
             c_term: self.current_term,
@@ -91,22 +96,21 @@ impl<M: Value> Raft<M> {
             ctx.send(node, Packet::VoteRequest(request));
         }
         ctx.set_timer(Timer::Election, ELECTION);
-        // ANCHOR_END: election
     }
+    // ANCHOR_END: election
 
+    // ANCHOR: step_down
     /// Adopts a higher term, in which the node has not voted, and follows.
     pub(super) fn step_down(&mut self, term: Term, ctx: &mut Context<Self>) {
-        // ANCHOR: step_down
-        // To step down:
         self.vote(term, None, ctx);
         if self.current_role == Role::Leader {
             // The timer of a leader does not run.
             ctx.set_timer(Timer::Election, ELECTION);
         }
         self.current_role = Role::Follower;
-        // ANCHOR_END: step_down
         self.current_leader = None;
     }
+    // ANCHOR_END: step_down
 
     /// Stores the term and the vote in it.
     fn vote(&mut self, term: Term, candidate: Option<NodeId>, ctx: &mut Context<Self>) {
@@ -116,6 +120,7 @@ impl<M: Value> Raft<M> {
         ctx.store(RaftWrite::Vote(term, candidate));
     }
 
+    // ANCHOR: vote_request
     /// Part 2: a candidate asks for this node's vote.
     pub(super) fn on_vote_request(
         &mut self,
@@ -123,12 +128,11 @@ impl<M: Value> Raft<M> {
         VoteRequest { c_term, c_log_length, c_log_term }: VoteRequest,
         ctx: &mut Context<Self>,
     ) {
-        // Its own request may arrive when it has been elected already.
+        // If a leader granted its own late request, it would start a timer that deposes it.
         if candidate == ctx.me && self.current_role == Role::Leader {
             return;
         }
-        // ANCHOR: vote_request
-        // A `VoteRequest` has arrived. The last terms decide, and the lengths break a tie.
+        // The last terms decide, and the lengths break a tie.
         let own_log = (self.last_term(self.length()), self.length());
         let log_ok = (c_log_term, c_log_length) >= own_log;
         let is_free = self.voted_for.is_none_or(|node| node == candidate);
@@ -139,9 +143,10 @@ impl<M: Value> Raft<M> {
         }
         let response = VoteResponse { term: self.current_term, granted };
         ctx.send(candidate, Packet::VoteResponse(response));
-        // ANCHOR_END: vote_request
     }
+    // ANCHOR_END: vote_request
 
+    // ANCHOR: vote_response
     /// Part 3: a node has voted for this one, or refused.
     pub(super) fn on_vote_response(
         &mut self,
@@ -149,21 +154,18 @@ impl<M: Value> Raft<M> {
         VoteResponse { term, granted }: VoteResponse,
         ctx: &mut Context<Self>,
     ) {
-        // ANCHOR: vote_response
-        // A `VoteResponse` has arrived.
         if self.current_role == Role::Candidate && term == self.current_term && granted {
             self.votes_received.insert(voter);
             if self.votes_received.len() >= self.quorum() {
                 self.lead(ctx);
             }
         }
-        // ANCHOR_END: vote_response
     }
+    // ANCHOR_END: vote_response
 
+    // ANCHOR: lead
     /// Part 3: a quorum has voted for this node.
     fn lead(&mut self, ctx: &mut Context<Self>) {
-        // ANCHOR: lead
-        // To lead:
         self.current_role = Role::Leader;
         self.current_leader = Some(ctx.me);
         ctx.cancel_timer(Timer::Election);
@@ -173,8 +175,9 @@ impl<M: Value> Raft<M> {
         for follower in self.others(ctx.me) {
             self.replicate_log(follower, ctx);
         }
-        // ANCHOR_END: lead
+        // Beyond the course: the node resubmits its own messages.
         self.buffer.clear();
         self.forward_waiting(ctx);
     }
+    // ANCHOR_END: lead
 }

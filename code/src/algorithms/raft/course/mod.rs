@@ -60,14 +60,23 @@ initially, and on recovery
 
 function last_term(length)        -- of the first length entries of log
     return 0 if length = 0, else log[length − 1].term
+
+function quorum()                 -- a majority of the n nodes
+    return ⌈(n + 1) / 2⌉
 ANCHOR_END: pseudocode_state
 
 ANCHOR: pseudocode_terms
-on receiving any packet with term > current_term, before its handler
+on receiving any packet, before its handler
+    if its term > current_term
+        step_down(its term)
+        if it is a response       -- to a request of an earlier term
+            start timer Election, and skip the handler
+
+function step_down(term)
     store current_term ← term, voted_for ← none
     if current_role = Leader
         start timer Election
-    current_role ← Follower
+    current_role ← Follower, current_leader ← none
 ANCHOR_END: pseudocode_terms
 */
 
@@ -238,6 +247,7 @@ impl<M: Value> Layer for Raft<M> {
         self.broadcast(msg, ctx);
     }
 
+    // ANCHOR: receive
     /// Adopts the term of the packet if it is higher, and then handles the packet.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet<M>>, ctx: &mut Context<Self>) {
         // ANCHOR: higher_term
@@ -258,6 +268,7 @@ impl<M: Value> Layer for Raft<M> {
             Packet::Forward(forward) => self.on_forward(from, forward, ctx),
         }
     }
+    // ANCHOR_END: receive
 
     fn facts(&self) -> Vec<Fact> {
         let log = self.log.iter().map(|entry| format!("{:?}/{}", entry.msg, entry.term));
