@@ -28,6 +28,7 @@ pub const LESSONS: &[&str] = &[
     "ch05-replication/5.3-replication-using-broadcast.md",
     "ch06-consensus/6.1-introduction-to-consensus.md",
     "ch06-consensus/6.1-leases.md",
+    "ch06-consensus/6.1-consensus-numbers.md",
     "ch06-consensus/6.2-raft.md",
     "ch06-consensus/6.2-raft-in-nine-parts.md",
     "ch06-consensus/6.2-beyond-the-course.md",
