@@ -40,7 +40,8 @@ pub(super) const RUNS: &[CourseRun] = &[
         id: "R7.5",
         title: "quorum reads are not linearizable (message view)",
         caption: "The slow write has reached only A. Client 2 hears from A and B, and returns \
-                  v1, but client 3 later hears from B and C, and returns v0.",
+                  v1. Client 3 later hears from B and C, just before the write reaches B, and \
+                  returns v0.",
         play: || played(&plain_quorums(), NAMES),
     },
     CourseRun {
@@ -54,7 +55,8 @@ pub(super) const RUNS: &[CourseRun] = &[
         id: "R7.7",
         title: "writing back on a read",
         caption: "Client 2 sees v1 only at A, so it writes v1 back to B and C, and returns once \
-                  a majority has it. Client 3 starts afterwards, and can no longer miss v1.",
+                  a majority, here A and C, has it. Client 3 starts afterwards, and can no longer \
+                  miss v1.",
         play: || played(&write_back(), NAMES),
     },
 ];

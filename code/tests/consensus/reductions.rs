@@ -95,3 +95,18 @@ fn what_loses_its_position_is_proposed_again() {
     golden::check(&format!("{name}.txt"), &trace.to_string());
     golden::check(&format!("{name}.html"), &framed(name, &board::positions(&positions), caption));
 }
+
+#[test]
+fn recorded_a_message_loses_every_position_until_the_other_broadcasts_cease() {
+    for rivals in [1, 10, 100] {
+        // A leads the underlying broadcast, so its proposals arrive first.
+        let mut world = calm(ToTotalOrder::new().over(consensus()));
+        for _ in 0..rivals {
+            world.request_at(MILLIS, A, Broadcast { msg: "rival" });
+        }
+        world.request_at(MILLIS, B, Broadcast { msg: "loser" });
+        world.run().unwrap();
+        let trace = world.trace();
+        assert_eq!(trace.delivered(B).iter().position(|it| it.0 == B), Some(rivals));
+    }
+}

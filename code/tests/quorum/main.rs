@@ -6,6 +6,7 @@
 mod availability;
 mod checks;
 mod claims;
+mod conditions;
 mod majorities;
 mod registers;
 mod runs;

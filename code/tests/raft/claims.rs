@@ -14,44 +14,49 @@ use distsys::spec::raft::progress;
 use tests::golden;
 
 /// Delivers packets between two nodes until none is in flight, and loses all others.
-fn talk<N: Node>(run: &mut Run<N>, one: NodeId, others: &[NodeId]) {
+pub(crate) fn talk<N: Node>(run: &mut Run<N>, one: NodeId, others: &[NodeId]) {
     for &other in others {
         while run.pass(one, other).unwrap() | run.pass(other, one).unwrap() {}
     }
     run.lose_all().unwrap();
 }
 
-fn heartbeat<N: Node>(run: &mut Run<N>, leader: NodeId, followers: &[NodeId]) {
+pub(crate) fn heartbeat<N: Node>(run: &mut Run<N>, leader: NodeId, followers: &[NodeId]) {
     run.time_out(leader, "Heartbeat").unwrap();
     talk(run, leader, followers);
 }
 
 /// Lets the node win the next term. No node hears of the result yet.
-fn win<N: Node>(run: &mut Run<N>, node: NodeId, voters: &[NodeId]) {
+pub(crate) fn win<N: Node>(run: &mut Run<N>, node: NodeId, voters: &[NodeId]) {
     elect(run, node, voters).unwrap();
     run.lose_all().unwrap();
     assert_eq!(role(run, node), "leader");
 }
 
 /// Restarts a deposed leader, which then loses the election of its successor's term.
-fn catch_up(run: &mut Run, node: NodeId) {
+pub(crate) fn catch_up<N: Node>(run: &mut Run<N>, node: NodeId) {
     restart(run, node);
     run.time_out(node, "Election").unwrap();
     run.lose_all().unwrap();
 }
 
-fn restart(run: &mut Run, node: NodeId) {
+pub(crate) fn restart<N: Node>(run: &mut Run<N>, node: NodeId) {
     run.apply_fault(Fault::Crash(node)).unwrap();
     run.apply_fault(Fault::Recover(node)).unwrap();
 }
 
 /// Makes the request with this number at the leader, whose new entry reaches only `followers`.
-fn append(run: &mut Run, request: u32, leader: NodeId, followers: &[NodeId]) {
+pub(crate) fn append<N: Node>(
+    run: &mut Run<N>,
+    request: u32,
+    leader: NodeId,
+    followers: &[NodeId],
+) {
     run.ask(request).unwrap();
     talk(run, leader, followers);
 }
 
-fn role<N: Node>(run: &Run<N>, node: NodeId) -> String {
+pub(crate) fn role<N: Node>(run: &Run<N>, node: NodeId) -> String {
     logs(run).swap_remove(node.0 as usize).role.unwrap()
 }
 
@@ -91,7 +96,7 @@ fn conflicting_logs() -> Run {
 
 /// Delivers the first packet on the link that contains `text`.
 #[track_caller]
-fn receive(run: &mut Run, from: NodeId, to: NodeId, text: &str) {
+pub(crate) fn receive<N: Node>(run: &mut Run<N>, from: NodeId, to: NodeId, text: &str) {
     let packet = run.find(from, to, text).unwrap();
     run.receive(packet).unwrap();
 }

@@ -5,6 +5,7 @@
 
 mod checks;
 mod claims;
+mod conditions;
 mod mutants;
 mod requests;
 mod runs;

@@ -128,7 +128,8 @@ fn one_replica(run: &Events) -> Option<Annotations> {
 
 fn two_of_three(run: &Events) -> Option<Annotations> {
     let (write, ack) = (run.on_link(A, C).sends().nth(0), run.on_link(C, A).sends().nth(0));
-    Some(quorum_operations(run)?.label(&write, "").label(&ack, ""))
+    let annotations = quorum_operations(run)?.label(&write, "").label(&ack, "");
+    Some(annotations.instant(&run.at(C).receipts().last(), "in both quorums"))
 }
 
 /// Shows the record of the stale replica before and after the repair.
@@ -184,10 +185,12 @@ fn operations_take_time(run: &Events) -> Annotations {
         .omit(&run.on_link(A, D).sends().last())
 }
 
-/// Shows the responses to both reads, of which the second is stale.
+/// Shows the responses to both reads, of which the second is stale, and the write's late arrival.
 fn stale_read(run: &Events) -> Option<Annotations> {
     let answers = run.sends().containing("Answer");
-    let annotations = slow_write(run, &answers)?.wrong(&run.at(F).deliveries());
+    let late = run.at(C).stores();
+    let annotations =
+        slow_write(run, &answers)?.record(&late, &value(&late)?).wrong(&run.at(F).deliveries());
     with_each(annotations, &answers, Annotations::label, value)
 }
 

@@ -14,7 +14,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.1",
         title: "a leader cut off by a partition",
-        caption: "A partition cuts off node 1, and the other two nodes elect node 2. At the end there are two leaders, of terms 1 and 2.",
+        caption: "A partition cuts off node 1, and the other two nodes elect node 2. No packet crosses the partition, so node 1 still leads term 1 while node 2 leads term 2.",
         play: || {
             let names = ["node 1", "node 2", "node 3"].map(String::from).to_vec();
             Played::new(roles(partitioned().text()), Style { names, ..in_words() })
@@ -23,7 +23,7 @@ pub(crate) const RUNS: &[CourseRun] = &[
     CourseRun {
         id: "R6.2",
         title: "two round trips for each decision",
-        caption: "Round trip (1) elects the leader. It may deliver m only after round trip (2), in which a quorum confirms that its term is still current.",
+        caption: "Round trip (1) elects the leader. It may deliver m only after round trip (2), in which a quorum confirms that its term is still current. The followers hold m as pending until the leader tells them to deliver it.",
         play: || Played::new(later(two_rounds().text(), BEGIN), asking()),
     },
 ];

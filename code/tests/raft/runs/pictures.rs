@@ -39,8 +39,9 @@ fn recorded_three_messages_of_one_term() {
     assert!(run.pass(A, B).unwrap());
     assert!(run.find(B, A, "ack: 3").is_some(), "B's acknowledgement of m3 is in flight");
     assert_eq!(logs(&run)[0].commit_length, Some(2));
-    let caption = "Each entry shows its message and its term. The entry m3 is not yet committed: \
-                   A and B have it, but B's acknowledgement has not reached the leader.";
+    let caption = "Each entry shows its message and its term. B learnt that m2 is committed from \
+                   the request that carried m3, which C has not received. The entry m3 is not yet \
+                   committed, because B's acknowledgement has not reached the leader.";
     golden::check("raft-logs.html", &figure("raft-logs", caption, &logs(&run)));
 }
 
