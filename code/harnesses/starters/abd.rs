@@ -48,10 +48,10 @@ pub struct Abd<V> {
 /// The state of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 enum Phase<V> {
-    /// Phase 1 of a get waits for answers. These have arrived.
-    Reading(Key, BTreeMap<NodeId, Stamped<V>>),
-    /// A set, or phase 2 of a get, waits until a majority has the value. These replicas have it.
-    Writing(Key, Stamped<V>, BTreeSet<NodeId>, RegisterResult<V>),
+    /// Phase 1 of a get waits for `answers` from a majority.
+    Reading { key: Key, answers: BTreeMap<NodeId, Stamped<V>> },
+    /// A set, or phase 2 of a get, waits until a majority has `pair`, and then returns `result`.
+    Writing { key: Key, pair: Stamped<V>, have_it: BTreeSet<NodeId>, result: RegisterResult<V> },
 }
 
 /// The state on stable storage.
