@@ -40,7 +40,7 @@ pub(super) const RUNS: &[CourseRun] = &[
         id: "R7.5",
         title: "quorum reads are not linearizable (message view)",
         caption: "The slow write has reached only A. Client 2 hears from A and B, and returns \
-                  v1. Client 3 later hears from B and C, just before the write reaches B, and \
+                  v1. Client 3 later asks B and C, just before the write reaches B, and \
                   returns v0.",
         play: || played(&plain_quorums(), NAMES),
     },

@@ -144,7 +144,7 @@ fn recorded_a_message_is_lost_with_its_leader_or_without_one_unless_it_is_resubm
 
 #[test]
 fn recorded_a_crash_after_truncating_to_the_prefix_loses_a_committed_entry() {
-    let is_kept = |flaw| {
+    let is_kept = |flaw, tear| {
         // Only A and C have the committed entry a. It is followed by c at A, and by b at C.
         let mut run = start(flaw, &[(A, "a"), (C, "b"), (A, "c")]);
         win(&mut run, A, &[B]);
@@ -161,14 +161,13 @@ fn recorded_a_crash_after_truncating_to_the_prefix_loses_a_committed_entry() {
         (0..2).for_each(|_| run.time_out(A, "Heartbeat").unwrap());
         (0..2).for_each(|_| receive(&mut run, A, C, "prefix_len: 2"));
         (0..2).for_each(|_| receive(&mut run, C, A, "success: false"));
-        // C restarts its timer, truncates its log, and crashes.
-        run.apply_fault(Fault::CrashWithin(C, 2)).unwrap();
+        run.apply_fault(Fault::CrashTearing(C, tear)).unwrap();
         receive(&mut run, A, C, "prefix_len: 0");
         run.apply_fault(Fault::Recover(C)).unwrap();
         committed_is_kept(&run.trace()).is_ok()
     };
-    assert!(!is_kept(Some(Flaw::TruncatesToThePrefix)));
-    assert!(is_kept(None));
+    assert!((0..4).any(|tear| !is_kept(Some(Flaw::TruncatesToThePrefix), tear)));
+    assert!((0..4).all(|tear| is_kept(None, tear)));
 }
 
 #[test]
