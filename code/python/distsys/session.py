@@ -74,8 +74,12 @@ class Session:
                 return self.handlers.node._project, self.question
             case ["answer", answer]:
                 self.answer = answer
+            case ["too long?", is_new, requests]:
+                return self.watchdog.is_too_long(is_new, requests)
+            # A module that sends this cannot end one run alone.
             case ["busy", is_new, requests]:
-                self.watchdog.run_goes_on(is_new, requests, self.handlers.last_sending_line)
+                if self.watchdog.is_too_long(is_new, requests):
+                    raise endless_run("does not come to an end", self.handlers.last_sending_line)
             case ["large", run]:
                 self.large = run
             case ["moment", time, is_listed, is_marked, records]:

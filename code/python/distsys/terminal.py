@@ -62,6 +62,7 @@ class Terminal:
             self.screen.reconfigure(encoding="utf-8", errors="replace")
         self.steps: list[str] = []
         self.judged = 0
+        self.failed: set[int] = set()
         self.status = ""
         #: When the current step began, and when its progress was last printed as a plain line.
         self.began = self.printed = time.monotonic()
@@ -223,12 +224,15 @@ class Terminal:
                 self._print(f"{title}, in {len(steps)} steps\n")
             case ["progress", done, total]:
                 self._show_progress(f"{self.judged + 1}. {self.steps[self.judged]}", done, total)
-            case ["step", self.judged, _, line, _]:
+            case ["step", self.judged, passed, line, _]:
+                if not passed:
+                    self.failed.add(self.judged)
                 self.judged += 1
                 self.began = self.printed = time.monotonic()
                 self._print(line)
-            case ["step", _, _, line, _] if self.judged == len(self.steps):
-                # The last step has found a run that fails an earlier one.
+            case ["step", index, False, line, _] if index not in self.failed:
+                # A later step has found a run that fails this one. Each judgement repeats the earlier steps.
+                self.failed.add(index)
                 self._print(line)
             case ["again", _, line]:
                 self._print(f"The run that failed last time still fails, so no other run was tried.\n\n{line}")

@@ -47,14 +47,13 @@ class Watchdog:
             line,
         )
 
-    def run_goes_on(self, is_new: bool, requests: int, line: int | None) -> None:
-        """Ends the grading if the current run has taken too long. `line` has sent one of its packets."""
+    def is_too_long(self, is_new: bool, requests: int) -> bool:
+        """Returns whether the current run has taken too long."""
         now = time.process_time()
         # A long gap is a pause of the whole machine.
         self.run_seconds = 0 if is_new else self.run_seconds + min(now - self.last_report, SECONDS_FOR_A_RUN / 3)
         self.last_report = now
-        if self.run_seconds > min(SECONDS_FOR_A_RUN * (1 + requests // 50) ** 2, MOST_SECONDS):
-            raise endless_run("does not come to an end", line)
+        return self.run_seconds > min(SECONDS_FOR_A_RUN * (1 + requests // 50) ** 2, MOST_SECONDS)
 
 
 def endless_run(symptom: str, line: int | None) -> Fatal:

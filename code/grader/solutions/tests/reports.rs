@@ -3,6 +3,7 @@
 //! The checks use the simulator and its trace, but nothing of the grader's replay. `ONLY=part-of-name` selects mistakes,
 //! and `SHOW=1` prints their screens, each with its length and with where it has the first event that the mistake changes.
 
+mod faults;
 mod headline;
 mod origins;
 mod replay;
@@ -20,7 +21,8 @@ use templates::Template;
 use tests::strict::Strict;
 
 /// Mistakes that are found and explained quickly.
-const QUICK: [&str; 4] = [
+const QUICK: [&str; 5] = [
+    "eventual-consistency/copies/one-request-at-a-time",
     "fifo-link/",
     "raft/paper/own-vote-restarts-timer",
     "two-phase-commit/cooperative/",

@@ -124,6 +124,8 @@ impl Candidate<'_> {
                 }
                 _ => Answer::breaking(Vec::new()),
             },
+            // Shrinking can move a failure to an earlier step, which only a full test compares.
+            (Rejection::Planned(_), Task::Shrink { .. }) if !effort::quick() => self.play(task),
             (_, Task::Shrink { run, .. }) => Answer::Smallest(run.clone()),
             _ => Answer::breaking(Vec::new()),
         })

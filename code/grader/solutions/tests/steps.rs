@@ -157,6 +157,13 @@ fn a_vote_that_counts_twice_fails_the_step_that_names_it() {
     assert!(Template::named("raft").unwrap().steps[failure.step].wanted.contains("several times"));
 }
 
+#[test]
+fn two_leaders_in_one_term_fail_the_step_that_names_them_even_if_a_link_is_cut() {
+    let mistake = solutions::SOLUTIONS.iter().find(|it| it.name.ends_with("/half-the-votes"));
+    let failure = crate::verdicts::graded(mistake.unwrap()).failure.as_ref().unwrap();
+    assert_eq!(Template::named("raft").unwrap().steps[failure.step].name, "one leader a term");
+}
+
 /// Grades all steps of Raft, and returns the sign that each has in the end.
 fn signs(player: &mut dyn Player) -> String {
     let (raft, mut signs) = (Template::named("raft").unwrap(), [' '; 9]);
@@ -198,6 +205,35 @@ fn the_find_of_a_search_is_charged_to_the_step_that_owns_it() {
             _ => None,
         });
         assert_eq!(signs(&mut player), expected, "{guarantee}");
+    }
+}
+
+#[test]
+fn a_planned_run_fails_an_earlier_step_if_its_faults_are_beside_the_point() {
+    let raft = Template::named("raft").unwrap();
+    let plan = Plan::of(raft, &worked(raft), Effort::Quick).unwrap();
+    let plain = Run::new(&worked(raft), 0);
+    let with = |faults| plain.clone().with_script(Script { faults, ..Script::calm() });
+    let lossy = with(None);
+    let [crash, cut] =
+        [Fault::Crash(A), Fault::Cut(vec![A], vec![B])].map(|it| with(Some(vec![(1, it)])));
+    for (class, smallest, guarantee, expected) in [
+        (Runs::Cut, &cut, "raft::election_safety", "✓✗✓✓?✓✓✓✓"),
+        (Runs::Cut, &lossy, "raft::committed_stays", "✓✓✓✓✗✓✓✓✓"),
+        (Runs::Crashes, &crash, "raft::election_safety", "✓✓✓✓✓✗✓✓✓"),
+        (Runs::Crashes, &cut, "raft::election_safety", "✓✗✓✓✓?✓✓✓"),
+        (Runs::Crashes, &lossy, "raft::committed_stays", "✓✓✓✓✓✓✗✓✓"),
+        (Runs::Crashes, &lossy, "raft::progress", "✓✓✓✗✓✓✓?✓"),
+        (Runs::Crashes, &cut, "raft::progress", "✓✓✓✓✗✓✓?✓"),
+    ] {
+        let mut player = Answering(|task| match task {
+            Task::Steer { situation, .. } if plan.situations[situation].0.class == class => {
+                Some(Answer::breaking(vec![guarantee.into()]))
+            }
+            Task::Shrink { .. } => Some(Answer::Smallest(smallest.clone())),
+            _ => None,
+        });
+        assert_eq!(signs(&mut player), expected, "{class:?}, {guarantee}");
     }
 }
 

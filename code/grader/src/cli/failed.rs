@@ -55,7 +55,7 @@ pub(crate) fn died(
         .collect();
     let fatal = matches!(end, Answer::Died(..)).then(|| walked.pop().unwrap_or("the nodes start"));
     let (events, guarantee, colour) = (Some(walked.len()), String::new(), is_coloured());
-    let show = Task::Show { run: run.clone(), guarantee, events, colour };
+    let show = Task::Show { run: run.clone(), guarantee, events, colour, names_faults: false };
     let mut shown = Shown::default();
     if !walked.is_empty()
         && let Answer::Shown(beginning) = pool.ask(&show)
@@ -68,8 +68,8 @@ pub(crate) fn died(
         shown.ending = format!("It goes wrong at this event:\n  {event}");
         "What does your code repeat, or keep, in that event?"
     } else {
-        shown = Shown { svg: shown.svg, ..storm::describe(&walked) };
-        "Do your nodes answer every packet with another one, or does a timer expire far too often?"
+        shown = Shown { svg: shown.svg, ..storm::describe(&walked, how) };
+        storm::QUESTION
     };
     (Explained { run: run.clone(), shown, ask }, walked.len())
 }

@@ -36,7 +36,7 @@ pub(crate) fn grade(scenario: &Scenario) -> Result<bool, String> {
     let mut pool = Pool::new();
     println!("\n{}, in {} steps\n", template.title, template.steps.len());
     let (all, grade) = steps(template, scenario, effort, &mut pool)?;
-    let Some(failure) = &grade.failure else {
+    let Some(failure) = &grade.to_explain() else {
         stored::forget();
         println!("\n{}", passed(all, &grade, Some(&worked(template)?), |task| pool.ask(task))?);
         if effort != Effort::Thorough {

@@ -2,6 +2,7 @@
 
 use super::stored::{self, FOLDER, StoredFailure};
 use crate::report::hint::{Hint, Stuck};
+use crate::report::storm;
 use crate::report::text::is_coloured;
 use crate::solution::limits;
 use crate::trials::watched::worked;
@@ -19,12 +20,8 @@ pub(crate) fn next(scenario: &Scenario) -> Result<(), String> {
         template.steps.get(kept.step).ok_or("the step that failed is gone: run `cargo test`")?;
     println!("{}. {}, hint {} of 3\n", kept.step + 1, step.name, kept.hints.min(2) + 1);
     if kept.guarantee.is_empty() {
-        println!(
-            "This run has no end, or takes too much. Where does your code go round in circles, or keep"
-        );
-        println!(
-            "what it will never need? `cargo run -- --replay {FOLDER}/run.json` shows what your code prints."
-        );
+        println!("{}", storm::HINT);
+        println!("`cargo run -- --replay {FOLDER}/run.json` shows what your code prints.");
         return Ok(());
     }
     let shown = show(&kept)?;
@@ -56,7 +53,7 @@ fn show(kept: &StoredFailure) -> Result<Shown, String> {
             "your code has changed, so run `cargo test` again. In this run, {how}"
         ));
     }
-    match pool.ask(&Task::Show { run, guarantee, events: None, colour }) {
+    match pool.ask(&Task::Show { run, guarantee, events: None, colour, names_faults: false }) {
         Answer::Shown(shown) => Ok(*shown),
         Answer::Unfit(error) => Err(error),
         _ => Err("the run cannot be shown".to_string()),

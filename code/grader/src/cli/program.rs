@@ -105,7 +105,8 @@ fn play(scenario: &Scenario, run: &Run, output: &Output, pool: &mut Pool) -> Res
         trace.records.truncate(*last as usize + 1);
     }
     let (guarantee, colour) = (name.to_string(), is_coloured());
-    let shown = match pool.ask(&Task::Show { run: run.clone(), guarantee, events: None, colour }) {
+    let show = Task::Show { run: run.clone(), guarantee, events: None, colour, names_faults: true };
+    let shown = match pool.ask(&show) {
         Answer::Shown(shown) if !shown.explanation.is_empty() => *shown,
         _ => Shown { explanation, ..Shown::default() },
     };

@@ -47,7 +47,7 @@ pub(super) fn verdict(
     )?;
     let (smaller, results) = (player.smaller, results.borrow());
     let mut steps = results.as_steps(None);
-    let mut verdict = match &grade.failure {
+    let mut verdict = match &grade.to_explain() {
         Some(Failure { run, why, .. }) => shown::failed(runner, scenario, (run, why), &steps)?,
         None => match results.steps.values().find_map(|it| it.untried.first()) {
             Some(doubt) => return Err(format!("there is no verdict, because {doubt}")),

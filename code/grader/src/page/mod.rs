@@ -6,7 +6,6 @@
 mod accident;
 mod grading;
 pub mod instances;
-pub(crate) mod needed;
 mod original;
 mod output;
 mod printing;

@@ -138,7 +138,8 @@ fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording
     let report = run.verdict(scenario)?.report_as_planned(scenario);
     let guarantee = most_telling(&report, guarantee).map_or(guarantee, |(it, _)| it.name);
     let (mut trace, mut violation) =
-        Show { run, guarantee, events: None, colour: false }.played(scenario)?;
+        Show { run, guarantee, events: None, colour: false, names_faults: false }
+            .played(scenario)?;
     let last_cited =
         violation.iter().flat_map(|it| &it.records).max().map_or(0, |&last| last as usize);
     if let Some(shorter) = first_showing(scenario, run, guarantee, last_cited) {
@@ -167,8 +168,12 @@ fn breaking(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Recording
         }
         _ => explained(&violation.explanation, &trace, &scenario.style),
     };
-    let cause =
-        cause::find(scenario, run, &trace, &Broken { guarantee, cited: &cited, is_liveness });
+    let cause = cause::find(
+        scenario,
+        run,
+        &trace,
+        &Broken { guarantee, cited: &cited, is_liveness, needed: &[] },
+    );
     let mut shown = described(scenario, &edited(scenario, run, length)?, run, trace, length)?.run;
     shown.main = cause.unwrap_or_default().main().to_vec();
     shown.main.retain(|&record| record < length);

@@ -2,7 +2,8 @@
 
 use super::original::{Original, same_runs};
 use super::recording::{self, Part, Recording};
-use super::{Runner, needed, output, printing};
+use super::{Runner, output, printing};
+use crate::report::needed;
 use crate::solution::limits;
 use crate::trials::watched::watched;
 use distsys::scenarios::{Run, Scenario};

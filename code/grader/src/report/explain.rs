@@ -51,8 +51,16 @@ pub fn explain(
         return Err("no guarantee is broken".to_string());
     };
     let run = smallest(player, &failure.run, guarantee);
-    let show = Task::Show { run: run.clone(), guarantee: guarantee.clone(), events: None, colour };
-    match ask(player, show) {
+    let show = |names_faults| {
+        let (run, guarantee) = (run.clone(), guarantee.clone());
+        Task::Show { run, guarantee, events: None, colour, names_faults }
+    };
+    let mut answer = ask(player, show(true));
+    if let Some(Answer::Died(..)) = answer {
+        // Without one of the faults, the nodes may get into an endless loop.
+        answer = ask(player, show(false));
+    }
+    match answer {
         Some(Answer::Shown(shown)) => {
             let ask = question(guarantee, &template.steps[failure.step], &shown);
             Ok(Explained { run, shown: *shown, ask })

@@ -5,6 +5,7 @@ pub(crate) mod cause;
 pub(crate) mod explain;
 pub(crate) mod focus;
 pub(crate) mod hint;
+pub(crate) mod needed;
 mod plain;
 pub(crate) mod shown;
 pub(crate) mod single_run;

@@ -1,7 +1,8 @@
 //! Describes a run for people: in words, for a terminal, and as a picture.
 
-use super::cause;
+use super::cause::{self, Needed};
 use super::focus::{PICTURE, SCREEN, focus};
+use super::needed;
 use super::text::capitalised;
 use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
 use crate::verdict::task::{Answer, Cause, Shown};
@@ -25,6 +26,8 @@ pub(crate) struct Show<'a> {
     /// The number of events after which to stop, if the run cannot be completed.
     pub(crate) events: Option<usize>,
     pub(crate) colour: bool,
+    /// Whether the summary names the faults that the violation needs.
+    pub(crate) names_faults: bool,
 }
 
 impl Show<'_> {
@@ -39,6 +42,11 @@ impl Show<'_> {
         let cited: Vec<usize> = cited.map(|&record| record as usize).collect();
         let last = cited.iter().max().copied();
         let ends_early = if is_liveness { None } else { last };
+        let mut needed = Vec::new();
+        if self.names_faults && violation.is_some() && self.guarantee != SAME_AGAIN.name {
+            let records = needed::faults(scenario, self.run, self.guarantee)?.into_iter();
+            needed.extend(records.filter_map(|it| Needed::of(&trace.records, it, &scenario.style)));
+        }
         if let Some(last) = ends_early {
             trace.records.truncate(last + 1);
         }
@@ -49,7 +57,12 @@ impl Show<'_> {
         }
         if let Some(Violation { explanation, .. }) = violation {
             shown.explanation = with_nodes(&style.as_drawn(&explanation), trace, style);
-            let broken = cause::Broken { guarantee: self.guarantee, cited: &cited, is_liveness };
+            let broken = cause::Broken {
+                guarantee: self.guarantee,
+                cited: &cited,
+                is_liveness,
+                needed: &needed,
+            };
             shown.cause = cause::find(scenario, self.run, trace, &broken).unwrap_or_default();
             if is_liveness {
                 shown.ending = ending(scenario, self.run)?;
@@ -126,11 +139,7 @@ pub(crate) fn waited(scenario: &Scenario, run: &Run) -> Result<Option<String>, S
 }
 
 /// Returns the trace of the first events of a run.
-pub(crate) fn beginning(
-    scenario: &Scenario,
-    run: &Run,
-    events: usize,
-) -> Result<Trace<Text>, String> {
+pub fn beginning(scenario: &Scenario, run: &Run, events: usize) -> Result<Trace<Text>, String> {
     let mut world = scenario.open(run)?;
     let _ = (0..events).try_for_each(|_| world.play(Move::Next));
     Ok(world.trace())

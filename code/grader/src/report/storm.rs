@@ -1,6 +1,7 @@
 //! Describes a run that has too many events, although each of its handlers returns.
 
 use super::cause::cut;
+use crate::solution::guard::FLOOD;
 use crate::verdict::task::Shown;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -9,8 +10,15 @@ use std::collections::BTreeMap;
 const COUNTED: usize = 500;
 const KINDS: usize = 6;
 
+/// The question for the builder.
+pub const QUESTION: &str =
+    "Do your nodes answer every packet with another one, or does a timer expire far too often?";
+/// The hint about a run that cannot be finished.
+pub const HINT: &str = "This run has no end, or takes too much. Where does your code go round in circles, or keep\nwhat it will never need?";
+
 /// Lists the exchange that repeats at the end of a walk. Each event is a text such as `5 ms: the timer Tick at node A`.
-pub(crate) fn describe(events: &[&str]) -> Shown {
+/// `how` is the reason why the run could not be finished.
+pub fn describe(events: &[&str], how: &str) -> Shown {
     let last = &events[events.len().saturating_sub(COUNTED)..];
     let mut alike = BTreeMap::<Vec<&str>, Vec<&str>>::new();
     for event in last {
@@ -25,10 +33,13 @@ pub(crate) fn describe(events: &[&str]) -> Shown {
     for events in kinds.iter().take(KINDS) {
         terminal += &format!("  {:>3} like the one at {}\n", events.len(), cut(events[0], 95));
     }
-    let explanation = format!(
-        "the run takes too much time or memory, although its first {} handlers return",
-        events.len()
-    );
+    let explanation = match how {
+        FLOOD => how.to_string(),
+        _ => format!(
+            "the run takes too much time or memory, although its first {} handlers return",
+            events.len()
+        ),
+    };
     let whole = format!("{explanation}\n\n{}\n", events.join("\n"));
     Shown { explanation, terminal, whole, ..Shown::default() }
 }
@@ -44,7 +55,7 @@ mod tests {
             _ => format!("{at} ms: node B's packet Refuse {{ term: {at} }} at node A"),
         };
         let events: Vec<_> = (0..9_000).map(event).collect();
-        let shown = describe(&events.iter().map(String::as_str).collect::<Vec<_>>());
+        let shown = describe(&events.iter().map(String::as_str).collect::<Vec<_>>(), FLOOD);
         let [_, first, second] = shown.terminal.lines().collect::<Vec<_>>()[..] else {
             panic!("{}", shown.terminal)
         };

@@ -42,6 +42,12 @@ pub const LEADS: Guarantee = Guarantee {
     kind: Kind::Liveness,
 };
 
+/// The error of a run whose nodes have sent too many packets, or that [`stop_storm`] has ended.
+pub(crate) const FLOOD: &str = "the nodes never come to rest, because of a flood of events";
+/// A flood has more packets than this, plus an allowance for each request so far.
+const MOST_PACKETS: usize = 200_000;
+const PACKETS_PER_REQUEST: usize = 2_000;
+
 /// Returns whether the guarantee is one that the grader adds: no panics, or determinism.
 pub(crate) fn is_about_the_code(guarantee: &str) -> bool {
     [NO_PANIC.name, SAME_AGAIN.name].contains(&guarantee)
@@ -64,7 +70,7 @@ fn watch(open: impl FnOnce() -> Opened, elects: bool) -> Opened {
     limits::begin_run();
     let world =
         caught(open).map_err(|words| format!("a node panics as soon as it starts: {words}"))??;
-    Ok(Box::new(Watched { world, elects, panicked: None, limit: usize::MAX, checkpoint: LONG }))
+    Ok(Box::new(Watched { world, elects, ending: None, limit: usize::MAX, checkpoint: LONG }))
 }
 
 thread_local! {
@@ -78,6 +84,11 @@ pub fn raise(env: &mut Env, message: &str) {
     RAISED.set(Some(message.to_string()));
     // This is the only way in which a handler can stop the simulator.
     env.endless = true;
+}
+
+/// Ends the run as a flood, for a host that measures its time.
+pub fn stop_storm(env: &mut Env) {
+    raise(env, FLOOD);
 }
 
 /// Returns the result of `act`, or the message with which a node has panicked or has called [`raise`].
@@ -103,12 +114,15 @@ pub fn is_in_a_run() -> bool {
 
 /// The number of records from which a run ends early if it has broken a safety guarantee.
 const LONG: usize = 12_000;
+/// The greatest number of records between two checks, which bounds the memory that a flood takes.
+const LONGEST_STRETCH: usize = 250_000;
 
 struct Watched {
     world: Box<dyn AnyWorld>,
     elects: bool,
-    panicked: Option<String>,
-    /// The greatest number of records, and the number at which safety is next checked.
+    /// The message of the panic that has ended the run, or [`FLOOD`].
+    ending: Option<String>,
+    /// The greatest number of records, and the number at which the run is next checked for safety and for a flood.
     limit: usize,
     checkpoint: usize,
 }
@@ -118,17 +132,34 @@ impl Watched {
         &mut self,
         act: impl FnOnce(&mut dyn AnyWorld) -> Result<(), String>,
     ) -> Result<(), String> {
-        if let Some(words) = &self.panicked {
+        if let Some(words) = &self.ending {
             return Err(words.clone());
         }
         caught(|| act(&mut *self.world)).inspect_err(|words| {
-            self.panicked = Some(words.clone());
+            self.ending = Some(words.clone());
             // After a panic, the trace ends with the event. After `raise`, the simulator has recorded more.
             if let Some(Trace { records, .. }) = self.simulator().and_then(|it| it.trace.as_mut()) {
                 let end = records.iter().rposition(|it| matches!(it.what, What::Endless));
                 records.truncate(end.unwrap_or(usize::MAX));
             }
         })?
+    }
+
+    fn panic(&self) -> Option<&str> {
+        self.ending.as_deref().filter(|it| *it != FLOOD)
+    }
+
+    fn is_flooded(&mut self) -> bool {
+        let Some(trace) = self.simulator().and_then(|it| it.trace.as_ref()) else { return false };
+        let (mut packets, mut most) = (0, MOST_PACKETS);
+        for record in &trace.records {
+            match record.what {
+                What::Send { .. } => packets += 1,
+                What::Request { .. } => most += PACKETS_PER_REQUEST,
+                _ => {}
+            }
+        }
+        packets > most
     }
 }
 
@@ -211,7 +242,7 @@ impl AnyWorld for Watched {
         self.guard(|world| world.play(action))
     }
     fn step_back(&mut self) -> bool {
-        self.panicked = None;
+        self.ending = None;
         self.world.step_back()
     }
     fn moves(&self) -> &[Move] {
@@ -227,7 +258,11 @@ impl AnyWorld for Watched {
             if !is_paused || self.outcomes(false).iter().any(|(_, it)| it.is_broken()) {
                 return result;
             }
-            self.checkpoint *= 4;
+            if self.is_flooded() {
+                watchdog::report_flood();
+                return Err(self.ending.insert(FLOOD.to_string()).clone());
+            }
+            self.checkpoint += LONGEST_STRETCH.min(3 * self.checkpoint);
         }
     }
     fn limit(&mut self, records: usize) {
@@ -252,7 +287,7 @@ impl AnyWorld for Watched {
         self.world.state(node)
     }
     fn outcomes(&self, over: bool) -> Outcomes {
-        let mut outcomes = self.world.outcomes(over && self.panicked.is_none());
+        let mut outcomes = self.world.outcomes(over && self.panic().is_none());
         for guarantee in [NO_PANIC, ANSWERS, LEADS] {
             match self.breaks(guarantee.name, over) {
                 Some(violation) => outcomes.push((guarantee, Outcome::Broken(violation))),
@@ -264,9 +299,9 @@ impl AnyWorld for Watched {
         outcomes
     }
     fn breaks(&self, guarantee: &str, over: bool) -> Option<Violation> {
-        let over = over && self.panicked.is_none();
+        let over = over && self.panic().is_none();
         if guarantee == NO_PANIC.name {
-            let words = self.panicked.as_ref()?;
+            let words = self.panic()?;
             let last = self.records().saturating_sub(1) as u64;
             let verb = if IS_FOREIGN { "raises an exception" } else { "panics" };
             let explanation = format!("a node {verb}: {words}");
@@ -281,7 +316,7 @@ impl AnyWorld for Watched {
         self.world.breaks(guarantee, over)
     }
     fn judged_by(&self, judge: &Judge, over: bool) -> Outcomes {
-        self.world.judged_by(judge, over && self.panicked.is_none())
+        self.world.judged_by(judge, over && self.panic().is_none())
     }
     fn requests(&self) -> u32 {
         self.world.requests()

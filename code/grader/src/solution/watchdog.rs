@@ -59,6 +59,13 @@ pub(crate) fn arm(on_event: Option<OnEvent>, on_flood: fn() -> !) {
     STARTED.get_or_init(|| Armed { on_event, on_flood });
 }
 
+/// Ends the process as at any other flood, if it is being watched.
+pub(super) fn report_flood() {
+    if let Some(armed) = STARTED.get() {
+        (armed.on_flood)();
+    }
+}
+
 /// An observer of the signs of life.
 pub(crate) struct Watch {
     clock: fn() -> Duration,

@@ -24,7 +24,7 @@ static ADVERSARIAL: [Situation; 3] = [
 ];
 
 /// The runs that take their scale from the program, each with its rule.
-static SCALED: [(Situation, Rule); 13] = [
+static SCALED: [(Situation, Rule); 14] = [
     (drawn("clocks that are fast and ahead", Runs::Lossy, 1), Rule::FastClocks),
     (drawn("requests that collide", Runs::Lossy, 1), Rule::Collisions),
     (drawn("requests and packets that come as a timer is due", Runs::Cut, 1), Rule::Deadlines),
@@ -38,6 +38,7 @@ static SCALED: [(Situation, Rule); 13] = [
     (drawn("a timer in each phase of an operation", Runs::Cut, 1), Rule::Phases),
     (drawn("a late timer after a change of leader", Runs::Crashes, 1), Rule::Succession),
     (drawn("a value that is written again", Runs::Cut, 1), Rule::Rewrites),
+    (drawn("restarts after hundreds of operations", Runs::Crashes, 1), Rule::Longevity(MODERATE)),
 ];
 
 const fn drawn(name: &'static str, class: Runs, runs: u64) -> Situation {
@@ -77,7 +78,9 @@ impl Trials {
     ) -> u64 {
         let allowed = self.allowed(scenario, &Run::new(scenario, 0), situation.class);
         match self.rule(situation) {
-            Some(rule @ (Rule::Backlog(_) | Rule::Oblivion(_))) => rule.runs(scenario, allowed),
+            Some(rule @ (Rule::Backlog(_) | Rule::Oblivion(_) | Rule::Longevity(_))) => {
+                rule.runs(scenario, allowed)
+            }
             Some(rule) => self.scaled * rule.runs(scenario, allowed) / 100,
             None if situation.is_adversarial() => {
                 self.adversarial * situation.runs * template.seeds / 2
@@ -90,6 +93,7 @@ impl Trials {
         match situation.rule()? {
             Rule::Backlog(_) => Some(Rule::Backlog(self.backlog)),
             Rule::Oblivion(size) => Some(Rule::Oblivion(size.min(self.backlog))),
+            Rule::Longevity(size) => Some(Rule::Longevity(size.min(self.backlog))),
             rule => Some(rule),
         }
     }

@@ -103,7 +103,7 @@ fn known(scenario: &str) -> Result<Vec<Run>, String> {
 }
 
 /// Returns the class of the worst fault in a run.
-pub(crate) fn worst(run: &Run, nodes: u32) -> Runs {
+pub fn worst(run: &Run, nodes: u32) -> Runs {
     let faults = run.plan(nodes);
     let worst = faults.iter().map(|(_, fault)| class(fault)).max();
     let crashes = !run.script.crashes.is_empty() || !run.script.torn.is_empty();

@@ -75,6 +75,37 @@ pub fn why_step_fails(
         .then_some(own)
 }
 
+/// Returns the step to charge if a planned run of `step` breaks a guarantee. That is an earlier one if the faults of `step`
+/// are beside the point. `smallest` returns the class of the run after shrinking, and is called only if that matters.
+pub fn step_of(
+    steps: &[Step],
+    step: usize,
+    (scenario, guarantee): (&Scenario, &str),
+    smallest: impl FnOnce() -> Runs,
+) -> usize {
+    let names = |it: &Step| matches!(it.judged, Judged::These(all) if all.contains(&guarantee));
+    let may_own = |it: &Step| {
+        judged(it, scenario).iter().any(|name| name == guarantee)
+            && (names(it) || !names(&steps[step]))
+    };
+    let owner = |class| steps[..step].iter().position(|it| it.runs == class && may_own(it));
+    let is_safety = !is_liveness(guarantee, scenario);
+    // To the nodes, a cut link is only lost packets, so it breaks the promise of a step that is about safety under losses.
+    let about_safety =
+        owner(Runs::Lossy).filter(|&it| is_safety && steps[it].judged != Judged::All);
+    let earlier = match steps[step].runs {
+        _ if is_about_the_code(guarantee) => None,
+        Runs::Cut => about_safety,
+        Runs::Crashes if owner(Runs::Lossy).or(owner(Runs::Cut)).is_some() => match smallest() {
+            Runs::Crashes => None,
+            Runs::Cut => about_safety.or(owner(Runs::Cut)),
+            _ => owner(Runs::Lossy).or(owner(Runs::Cut)),
+        },
+        _ => None,
+    };
+    earlier.unwrap_or(step)
+}
+
 /// Returns the reason why an answer fails these guarantees. If the run breaks several, that is the earliest.
 pub fn why(answer: &Answer, judged: &[String]) -> Option<Why> {
     match answer {

@@ -1,6 +1,6 @@
 //! Judges the steps one after the other.
 
-use super::charges::{Why, is_liveness, judged, owned, why, why_step_fails};
+use super::charges::{Why, is_liveness, judged, owned, step_of, why, why_step_fails};
 use super::known::{Known, smaller};
 use super::searches::{InVain, search, vary};
 use super::task::{Answer, Player, Task};
@@ -25,6 +25,19 @@ pub struct Grade {
     /// The indexes of the steps that have not failed, but get no tick, because a run breaks another step's guarantee first,
     /// or because a check gives up in most runs.
     pub undecided: Vec<usize>,
+    /// A run that was shrunk to find its step, and the result.
+    shrunk: Option<(Run, Run)>,
+}
+
+impl Grade {
+    /// Returns the failure with its smallest known run, so that a report need not shrink it twice.
+    pub fn to_explain(&self) -> Option<Failure> {
+        let mut failure = self.failure.clone()?;
+        if let Some((_, small)) = self.shrunk.as_ref().filter(|(run, _)| *run == failure.run) {
+            failure.run = small.clone();
+        }
+        Some(failure)
+    }
 }
 
 /// A failed step.
@@ -39,7 +52,7 @@ pub struct Failure {
 }
 
 /// Callback for each finished step, with its index, the number of its runs, and whether it has
-/// passed. A step that has passed is reported again if a search then breaks its guarantee.
+/// passed. A step that has passed is reported again if a later run breaks its guarantee.
 pub type OnStep<'a> = dyn FnMut(usize, usize, bool) + 'a;
 
 /// The result of one step.
@@ -177,7 +190,8 @@ impl Grading<'_> {
         let fails = |answer: &Answer| why_step_fails(steps, step, scenario, answer).filter(counts);
         let (runs, failure) = self.known.judge(class, &fails, self.player);
         if let Some((run, why)) = failure {
-            return self.fail(Failure { step, run, why }, runs);
+            let owner = self.owner(step, &run, &why);
+            return self.charge(step, Failure { step: owner, run, why }, runs);
         }
         let owned = owned(steps, step, scenario);
         let is_masked =
@@ -190,6 +204,43 @@ impl Grading<'_> {
             None
         };
         self.pass(step, runs, doubt.map(String::from));
+    }
+
+    /// Returns the step to charge for a planned run. Only the first failure can move, because each later step is a mark of its own.
+    fn owner(&mut self, step: usize, run: &Run, why: &Why) -> usize {
+        let (Why::Broken(guarantee), []) = (why, &self.failed[..]) else { return step };
+        let Grading { template, scenario, .. } = *self;
+        step_of(template.steps, step, (scenario, guarantee), || {
+            let shrunk = self.shrink(run, guarantee);
+            let class = self.class_of(&shrunk).unwrap_or(Runs::Crashes);
+            self.grade.shrunk = Some((run.clone(), shrunk));
+            class
+        })
+    }
+
+    /// Records the failure that the runs of `step` have found, which may be that of another step.
+    fn charge(&mut self, step: usize, failure: Failure, runs: usize) {
+        if failure.step != step {
+            let other = failure.step + 1;
+            let doubt = format!("it has found a run that breaks a guarantee of step {other}");
+            self.pass(step, runs, Some(doubt));
+        }
+        if self.failed.iter().all(|it| it.step != failure.step) {
+            self.fail(failure, runs);
+        }
+    }
+
+    /// Returns the smallest version of a run, or the run itself if shrinking fails.
+    fn shrink(&mut self, run: &Run, guarantee: &str) -> Run {
+        let shrink = Task::Shrink { run: run.clone(), guarantee: guarantee.to_string() };
+        match self.player.play(vec![shrink], &|_| false).pop() {
+            Some(Answer::Smallest(run)) => run,
+            _ => run.clone(),
+        }
+    }
+
+    fn class_of(&self, run: &Run) -> Result<Runs, String> {
+        Ok(worst(run, self.scenario.parameters(&run.parameters)?.nodes()))
     }
 
     /// Judges the steps that promise only safety once more, if their standstill has also cost a step that promises progress.
@@ -227,19 +278,7 @@ impl Grading<'_> {
             return Ok(());
         };
         let failure = self.charged(Failure { step, run, why })?;
-        if failure.step != step {
-            self.pass(
-                step,
-                runs,
-                Some(format!(
-                    "it has found a run that breaks a guarantee of step {}",
-                    failure.step + 1
-                )),
-            );
-        }
-        if self.failed.iter().all(|it| it.step != failure.step) {
-            self.fail(failure, runs);
-        }
+        self.charge(step, failure, runs);
         Ok(())
     }
 
@@ -253,16 +292,12 @@ impl Grading<'_> {
         if let Some(step) = self.failed.iter().map(|it| it.step).find(owns) {
             return Ok(Failure { step, ..failure });
         }
-        let shrink = Task::Shrink { run: failure.run.clone(), guarantee: guarantee.clone() };
-        if let Some(Answer::Smallest(run)) = self.player.play(vec![shrink], &|_| false).pop() {
-            failure.run = run;
-        }
-        let class =
-            match worst(&failure.run, self.scenario.parameters(&failure.run.parameters)?.nodes()) {
-                // To the nodes, a cut link is only lost or late packets, so it must not matter which of these a search has used.
-                Runs::Cut if !is_liveness(guarantee, self.scenario) => Runs::Lossy,
-                class => class,
-            };
+        failure.run = self.shrink(&failure.run, guarantee);
+        let class = match self.class_of(&failure.run)? {
+            // To the nodes, a cut link is only lost or late packets, so it must not matter which of these a search has used.
+            Runs::Cut if !is_liveness(guarantee, self.scenario) => Runs::Lossy,
+            class => class,
+        };
         let mut steps = self.template.steps.iter();
         let owner =
             steps.position(|it| it.runs == class && judged(it, self.scenario).contains(guarantee));

@@ -85,6 +85,8 @@ pub enum Task {
         events: Option<usize>,
         /// Whether colours are wanted.
         colour: bool,
+        /// Whether the run is also played without each of its faults, so that the summary can name those that it needs.
+        names_faults: bool,
     },
     /// Reports each event before it happens, so that the last report names the event that never finishes. Gives up if there are too many.
     Walk(Run),
@@ -124,7 +126,7 @@ pub enum Answer {
     Trying(Run),
     /// Progress report: this event is about to happen.
     Next(String),
-    /// The worker died: the reason, and the run that it was trying, if that was not the requested run.
+    /// The worker died, or a flood ended the run: the reason, and the run that it was trying, if that was not the requested run.
     Died(String, Option<Run>),
 }
 

@@ -3,13 +3,13 @@
 use crate::report::budget::cost;
 use crate::report::shown::Show;
 use crate::report::smallest::smallest;
-use crate::solution::guard::{ANSWERS, LEADS, SAME_AGAIN};
+use crate::solution::guard::{ANSWERS, FLOOD, LEADS, SAME_AGAIN};
 use crate::solution::limits;
 use crate::trials::Trials;
 use crate::verdict::earliest::judgement;
 use crate::verdict::task::{Answer, Task};
 use distsys::node::ms;
-use distsys::scenarios::{GENERATED, Run, Scenario};
+use distsys::scenarios::{GENERATED, Run, RunVerdict, Scenario};
 use distsys::search::{Budget, Method, Search};
 use distsys::sim::{EventId, Move};
 
@@ -86,8 +86,8 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
         Task::Shrink { run, guarantee } => {
             smallest(scenario, &run, &guarantee).map(Answer::Smallest)
         }
-        Task::Show { run, guarantee, events, colour } => {
-            Show { run: &run, guarantee: &guarantee, events, colour }.answer(scenario)
+        Task::Show { run, guarantee, events, colour, names_faults } => {
+            Show { run: &run, guarantee: &guarantee, events, colour, names_faults }.answer(scenario)
         }
         Task::Walk(run) => walk(scenario, &run, on_progress),
         Task::Measure => cost(scenario).map(Answer::Cost),
@@ -95,8 +95,19 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
     done.unwrap_or_else(Answer::Unfit)
 }
 
+/// Returns the answer for a run that a flood has ended before any violation. It counts like a run that has met a limit.
+fn flood(verdict: &RunVerdict) -> Option<Answer> {
+    let is_flood = verdict.error.as_deref() == Some(FLOOD) && verdict.blamed().is_none();
+    is_flood.then(|| Answer::Died(FLOOD.to_string(), Some(verdict.run.clone())))
+}
+
 fn play(scenario: &Scenario, run: &Run, twice: bool) -> Result<Answer, String> {
-    let mut judgement = judgement(&run.verdict(scenario)?);
+    let verdict = run.verdict(scenario)?;
+    if let Some(flood) = flood(&verdict) {
+        return Ok(flood);
+    }
+    let mut judgement = judgement(&verdict);
+    drop(verdict);
     let trace = || {
         let mut world = scenario.open(run)?;
         // A run that cannot be finished must be the same again, too.
@@ -132,7 +143,8 @@ fn steer(
     let is_whole = (number + 1).is_multiple_of(WHOLE_RUNS);
     let verdict =
         if is_whole { run.verdict(scenario)? } else { run.verdict_once_settled(scenario)? };
-    Ok(Answer::Steered { run, is_reached, judgement: judgement(&verdict) })
+    let judgement = judgement(&verdict);
+    Ok(flood(&verdict).unwrap_or(Answer::Steered { run, is_reached, judgement }))
 }
 
 /// A task that lets a search look for a violation of the `judged` guarantees.

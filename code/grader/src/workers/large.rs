@@ -6,6 +6,7 @@
 use crate::solution::limits::is_large;
 use crate::verdict::task::{Answer, Task};
 use distsys::scenarios::{Run, Scenario, drawn};
+use distsys::sim::EventId;
 
 /// Each attempt has this many times fewer requests than the one before.
 const SHRINKS_BY: u64 = 4;
@@ -55,6 +56,10 @@ fn smaller(scenario: &Scenario, run: &Run) -> Option<Run> {
     if let Some(size @ SHRINKS_BY..) = run.parameters.get_mut(drawn::BACKLOG) {
         // This keeps the reads that follow a backlog.
         *size /= SHRINKS_BY;
+        let timers = std::mem::take(&mut run.script.timers).into_iter();
+        let requests = scenario.requests_of(&run).ok()?;
+        let is_gone = |event: &EventId| matches!(event, EventId::Request(it) if *it >= requests);
+        run.script.timers = timers.filter(|(event, _)| !is_gone(event)).collect();
         return Some(run);
     }
     let all = 0..scenario.requests_of(&run).ok()?;
@@ -67,8 +72,11 @@ fn smaller(scenario: &Scenario, run: &Run) -> Option<Run> {
 mod tests {
     use super::*;
     use crate::solution::limits::requests;
+    use crate::trials::Trials;
+    use crate::trials::plan::{Effort, Plan};
     use crate::trials::watched::worked;
-    use templates::Template;
+    use distsys::sim::What;
+    use templates::{Runs, TEMPLATES, Template};
 
     /// Returns the sizes that a worker is given if it dies from this size on, and the final answer.
     fn attempts(run: fn(&Scenario) -> Run, fatal: u64) -> (Vec<u64>, Answer) {
@@ -92,6 +100,27 @@ mod tests {
         );
         let (sizes, _) = attempts(|it| Run::new(it, 0).with("messages", 100), 200);
         assert_eq!(sizes, [300, 75]);
+    }
+
+    #[test]
+    fn nodes_restart_after_hundreds_of_operations_in_a_run_that_can_be_made_smaller() {
+        for template in TEMPLATES.iter().filter(|it| it.worst_faults() == Runs::Crashes) {
+            let scenario = worked(template).unwrap();
+            if !scenario.allowed_in(&Run::new(&scenario, 0)).recovery {
+                continue;
+            }
+            let plan = Plan::of(template, &scenario, Effort::Usual).unwrap();
+            let is_late = |name: &str| name.starts_with("restarts after hundreds");
+            let (situation, runs) = plan.situations.iter().find(|it| is_late(it.0.name)).unwrap();
+            assert!(*runs > 0, "{}", template.name);
+            let trials = Trials::of(template.name);
+            let run = trials.draw(&scenario, situation, 0, false, &mut |_| {}).unwrap();
+            let records = run.played_trace(&scenario).unwrap().records;
+            let last = records.iter().rposition(|it| it.what == What::Recover).unwrap();
+            let asked = records[..last].iter().filter(|it| matches!(it.what, What::Request { .. }));
+            assert!(asked.count() >= 200, "{}", template.name);
+            scenario.open(&smaller(&scenario, &run).unwrap()).unwrap();
+        }
     }
 
     #[test]

@@ -13,6 +13,7 @@ pub(crate) const TESTS: &[(&str, Test)] = &[
     }),
     #[cfg(unix)]
     ("report_names_the_endless_event", endless),
+    ("report_sums_up_a_flood", flood),
     ("report_shows_the_write_that_a_replica_lacks", differ),
     ("report_tells_removed_from_never_written", removed),
     ("report_shows_a_quiet_timer_and_the_end", quiet_timer),
@@ -51,7 +52,7 @@ impl Layer for Careless {
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
     fn on_start(&mut self, ctx: &mut Context<Self>) {
-        if is("store that forgets") || is("store that loops") {
+        if is("store that forgets") || is("store that loops") || is("store that floods") {
             ctx.set_timer(Timer::Beat, 100 * MILLIS..100 * MILLIS);
             ctx.set_timer(Timer::Forget, 5050 * MILLIS..5050 * MILLIS);
         }
@@ -63,7 +64,11 @@ impl Layer for Careless {
         }
         ctx.indicate(Holds { key, values: self.values.get(&key).copied().into_iter().collect() });
     }
-    fn on_receive(&mut self, _: Deliver<()>, _: &mut Context<Self>) {}
+    fn on_receive(&mut self, Deliver { from, .. }: Deliver<()>, ctx: &mut Context<Self>) {
+        if is("store that floods") {
+            ctx.send(from, ());
+        }
+    }
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
             Timer::Beat => {
@@ -122,6 +127,14 @@ fn endless(test: &str) -> bool {
     let expected = ["an endless loop?\n", " receives ", event, "before the loop"];
     says(again("store that loops", test).arg("--text"), &expected, 1)
         && says(again("store that loops", test).arg("--grade"), &expected[..3], 1)
+}
+
+fn flood(test: &str) -> bool {
+    let expected = ["because of a flood of events", "like the one at", "✗ 1."];
+    let run = project(test).join("target/grade/run.json");
+    says(again("store that floods", test).arg("--grade"), &expected, 1)
+        && says(again("store that floods", test).arg("--replay").arg(run), &expected[..2], 1)
+        && says(again("store that floods", test).arg("--hint"), &["round in circles"], 0)
 }
 
 fn differ(test: &str) -> bool {

@@ -6,10 +6,10 @@ use crate::{host, node, stage};
 use distsys::draw::story::Times;
 use distsys::draw::terminal;
 use distsys::scenarios::{Run, Scenario};
-use distsys::sim::Move;
+use distsys::sim::{Move, Text, Trace};
 use grader::foreign::{
-    StepResult, Stuck, capitalised, carry_out, first_broken, kept, most_telling, passed, question,
-    result,
+    Hint, STORM_HINT, STORM_QUESTION, StepResult, Stuck, beginning, capitalised, carry_out,
+    first_broken, kept, most_telling, passed, question, result, storm,
 };
 use grader::{Answer, Explained, Grade, Player, SAME_AGAIN, Shown, Task, Why};
 use serde_json::{Value, json};
@@ -17,6 +17,9 @@ use std::cell::Cell;
 
 /// The [`work`] that shrinking may take, which is about half a minute. If it is not enough, the run stays larger.
 const WORK_TO_SHRINK: u64 = 8_000_000;
+
+/// The number of a flood's first events that the picture and the debugger get.
+const EVENTS_OF_A_FLOOD: usize = 1_000;
 
 thread_local! {
     /// The [`work`] after which no further run begins.
@@ -77,11 +80,28 @@ impl Nodes {
     }
 
     fn show(&self, run: &Run, guarantee: &str) -> Result<Shown, String> {
+        self.show_first(None, run, guarantee)
+    }
+
+    fn show_first(
+        &self,
+        events: Option<usize>,
+        run: &Run,
+        guarantee: &str,
+    ) -> Result<Shown, String> {
         let (run, guarantee) = (run.clone(), guarantee.to_string());
-        match self.ask(&Task::Show { run, guarantee, events: None, colour: false }) {
+        match self.ask(&Task::Show { run, guarantee, events, colour: false, names_faults: true }) {
             Answer::Shown(shown) => Ok(*shown),
             Answer::Unfit(error) => Err(error),
             _ => Err("the run cannot be shown".to_string()),
+        }
+    }
+
+    /// Returns the reason why a run cannot be finished, if a flood ends it.
+    fn flood(&self, run: &Run) -> Option<String> {
+        match self.ask(&Task::Play { run: run.clone(), twice: false }) {
+            Answer::Died(how, _) => Some(how),
+            _ => None,
         }
     }
 }
@@ -96,7 +116,7 @@ impl Player for &Nodes {
 /// Describes the smallest run that fails in a grading, or else a run without faults.
 pub(crate) fn conclude(project: Project, grade: &Grade, runs: usize) -> Result<Value, String> {
     let nodes = Nodes::of(project);
-    let Some(failure) = &grade.failure else {
+    let Some(failure) = &grade.to_explain() else {
         let mut verdict = passed(runs, grade, project.worked().as_ref(), |task| nodes.ask(task))?;
         if let Some(unchecked) = project.template.unchecked() {
             verdict += &format!("\nThe grader does not check {unchecked}.");
@@ -107,13 +127,14 @@ pub(crate) fn conclude(project: Project, grade: &Grade, runs: usize) -> Result<V
     };
     let guarantee = match &failure.why {
         Why::Broken(guarantee) => guarantee,
-        Why::Died(error) | Why::Unfit(error) => return Err(error.clone()),
+        Why::Died(how) => return flooded(project, failure.step, &failure.run, how),
+        Why::Unfit(error) => return Err(error.clone()),
     };
     let explained = grader::explain(project.template, &mut &nodes, failure, false)?;
     failed(project, failure.step, guarantee, &explained)
 }
 
-/// Plays the run that has failed a step before. Returns `null` unless it breaks the same guarantee again.
+/// Plays the run that has failed a step before. Returns `null` unless it breaks the same guarantee again. That of a flood has no name.
 pub(crate) fn retry(
     project: Project,
     step: usize,
@@ -122,13 +143,21 @@ pub(crate) fn retry(
 ) -> Result<Value, String> {
     let nodes = Nodes::of(project);
     let wanted = project.template.steps.get(step).ok_or("the step that failed is gone")?;
+    let tell_step = || {
+        let line = result(project.template, &StepResult { step, ..StepResult::default() }, &mut 0);
+        host::tell(&("again", step, line));
+    };
+    if guarantee.is_empty() {
+        let Some(how) = nodes.flood(&run) else { return Ok(Value::Null) };
+        tell_step();
+        return flooded(project, step, &run, &how);
+    }
     let mut verdict = run.verdict(&nodes.0)?;
     verdict.blame_only(|it| it.name == guarantee || *it == grader::NO_PANIC);
     if first_broken(&nodes.0, &verdict)?.is_none_or(|(it, _)| it.name != guarantee) {
         return Ok(Value::Null);
     }
-    let line = result(project.template, &StepResult { step, ..StepResult::default() }, &mut 0);
-    host::tell(&("again", step, line));
+    tell_step();
     let shown = nodes.show(&run, guarantee)?;
     let ask = question(guarantee, wanted, &shown);
     failed(project, step, guarantee, &Explained { run, shown, ask })
@@ -150,9 +179,33 @@ fn failed(
     }))
 }
 
+/// Describes a run that a flood has ended, by its beginning and by the exchange that repeats.
+fn flooded(project: Project, step: usize, run: &Run, how: &str) -> Result<Value, String> {
+    let (nodes, mut walked) = (Nodes::of(project), Vec::new());
+    carry_out(&nodes.0, Task::Walk(run.clone()), &mut |answer| {
+        if let Answer::Next(event) = answer {
+            walked.push(event);
+        }
+    });
+    let Shown { svg, terminal, .. } = nodes.show_first(Some(EVENTS_OF_A_FLOOD), run, "")?;
+    let mut shown = Shown { svg, ..storm(&Vec::from_iter(walked.iter().map(String::as_str)), how) };
+    shown.cause.summary = std::mem::replace(&mut shown.terminal, terminal);
+    let trace = beginning(&nodes.0, run, EVENTS_OF_A_FLOOD)?;
+    Ok(json!({
+        "passed": false,
+        "verdict": capitalised(&shown.explanation),
+        "step": step,
+        "ask": STORM_QUESTION,
+        "run": with_calls(project, run, ("", None), &shown, &trace)?,
+    }))
+}
+
 /// Plays one run, and describes all of it.
 pub(crate) fn replay(project: Project, run: &Run) -> Result<Value, String> {
     let nodes = Nodes::of(project);
+    if let Some(how) = nodes.flood(run) {
+        return flooded(project, 0, run, &how);
+    }
     let judged = run.verdict(&nodes.0)?;
     let mut report = judged.report(&nodes.0);
     let guarantee = first_broken(&nodes.0, &judged)?.map_or("", |(it, _)| it.name);
@@ -179,6 +232,9 @@ pub(crate) fn hint(
 ) -> Result<Value, String> {
     let (template, nodes) = (project.template, Nodes::of(project));
     let step = template.steps.get(step).ok_or("the step that failed is gone")?;
+    if guarantee.is_empty() {
+        return Ok(json!(nodes.flood(run).map(|_| Hint { text: STORM_HINT.into(), svg: None })));
+    }
     let shown = &nodes.show(run, guarantee)?;
     if shown.explanation.is_empty() {
         return Ok(Value::Null);
@@ -188,8 +244,7 @@ pub(crate) fn hint(
     Ok(json!(stuck.hint(index, worked)?))
 }
 
-/// Describes a run. It is played once more up to its violation, so that Python can note each call of a
-/// handler.
+/// Describes a run up to its violation.
 fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Result<Value, String> {
     let scenario = project.own();
     let mut report = run.verdict(&scenario)?.report_as_planned(&scenario);
@@ -198,7 +253,20 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
     if let Some(&last) = last {
         report.trace.records.truncate(last as usize + 1);
     }
-    let (records, times) = (&report.trace.records, Times::of(&report.trace));
+    let says = scenario.promises.iter().find(|it| it.name == told).map(|it| it.says);
+    with_calls(project, run, (guarantee, says), shown, &report.trace)
+}
+
+/// Describes the part of a run that has this trace. It is played once more, so that Python can note each call of a handler.
+fn with_calls(
+    project: Project,
+    run: &Run,
+    (guarantee, says): (&str, Option<&str>),
+    shown: &Shown,
+    trace: &Trace<Text>,
+) -> Result<Value, String> {
+    let scenario = project.own();
+    let (records, times) = (&trace.records, Times::of(trace));
     // The time of the last marked event, at which the lab opens.
     let mut opening = 0;
     uncached(|| {
@@ -218,7 +286,7 @@ fn described(project: Project, run: &Run, guarantee: &str, shown: &Shown) -> Res
     Ok(json!({
         "json": serde_json::to_string(run).map_err(|error| error.to_string())?,
         "guarantee": guarantee,
-        "says": scenario.promises.iter().find(|it| it.name == told).map(|it| it.says),
+        "says": says,
         "shown": shown,
         "address": stage::show(project, run, guarantee, opening),
     }))

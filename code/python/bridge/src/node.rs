@@ -6,7 +6,7 @@ use crate::reaction::{Call, Effect, Event, Observed, Outcome, observed};
 use distsys::layer::{Context, Env, Fact, Layer, Model, NodeId, Nodes, Reading, Service, Timing};
 use distsys::scenarios::{AnyWorld, OpenWorld};
 use distsys::service::{Broadcast, Deliver, SendTo};
-use grader::foreign::{Origin, is_in_a_run, note_origins, raise, wants_origins};
+use grader::foreign::{Origin, is_in_a_run, note_origins, raise, stop_storm, wants_origins};
 use problems::{Given, Role};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,7 @@ use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::rc::Rc;
 
-/// The number of events after which the host is told that a run still goes on.
+/// The number of events after which the host is asked whether a run has taken too long.
 const BUSY: u64 = 512;
 
 thread_local! {
@@ -123,8 +123,8 @@ impl<S: Upper, U: Lower> Python<S, U> {
         if self.nodes == 0 {
             return;
         }
-        if is_in_a_run() {
-            count(&event);
+        if is_in_a_run() && is_too_late(&event) {
+            return stop_storm(ctx.env());
         }
         let (nodes, state) = (self.nodes, self.state.clone());
         let given = self.given.as_ref().map(|(_, json)| Rc::clone(json));
@@ -163,13 +163,11 @@ impl<S: Upper, U: Lower> Python<S, U> {
     }
 }
 
-/// Counts an event, and lets the host end a run that has no end.
-fn count(event: &Event) {
+/// Counts an event, and returns whether the host finds that its run has taken too long.
+fn is_too_late(event: &Event) -> bool {
     let (events, requests) = PLAYED.get();
     PLAYED.set((events + 1, requests + u64::from(matches!(event, Event::Request(_)))));
-    if events > 0 && events % BUSY == 0 {
-        host::tell(&("busy", events == BUSY, requests));
-    }
+    events > 0 && events % BUSY == 0 && host::ask(&("too long?", events == BUSY, requests), &[])
 }
 
 impl<S: Upper, U: Lower> Layer for Python<S, U> {

@@ -10,7 +10,12 @@ use serde_json::{Value, json};
 /// Returns the parts of a `JudgedRun` (`tests/browser/verdict.d.ts`) that only the simulator knows.
 pub(crate) fn record(project: Project, run: &Run, guarantee: &str) -> Result<Value, String> {
     let scenario = &project.own();
-    let report = run.verdict(scenario)?.report_as_planned(scenario);
+    let verdict = run.verdict(scenario)?;
+    if let (Some(error), "") = (&verdict.error, guarantee) {
+        // A flood is too long to draw, so the page shows its summary.
+        return Err(error.clone());
+    }
+    let report = verdict.report_as_planned(scenario);
     let broken = most_telling(&report, guarantee);
     let marked = broken.map_or(&[][..], |(_, violation)| &violation.records[..]);
     let is_standstill = broken.is_some_and(|(it, _)| it.kind == Kind::Liveness);

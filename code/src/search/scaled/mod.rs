@@ -7,6 +7,7 @@ mod clocks;
 mod draft;
 mod echoes;
 mod interruptions;
+mod longevity;
 mod losses;
 mod probe;
 mod rewrites;
@@ -48,6 +49,8 @@ pub enum Rule {
     Succession,
     /// A value is written again after another one, while each request reaches other nodes.
     Rewrites,
+    /// Nodes restart several times in a series of this many operations.
+    Longevity(u64),
 }
 
 /// A backlog that is just beyond the limits that code usually has.
@@ -57,7 +60,7 @@ pub const LARGE: u64 = 1_030;
 pub const MODERATE: u64 = 300;
 
 impl Rule {
-    /// All rules, the cheapest first.
+    /// The rules of a search, the cheapest first. The grader of a project adds [`Rule::Longevity`].
     pub const ALL: [Rule; 13] = [
         Rule::FastClocks,
         Rule::Collisions,
@@ -98,6 +101,9 @@ impl Rule {
                 (may_wait && may_elect && allowed.cuts && allowed.pauses && restarts, 8)
             }
             Rule::Rewrites => (is_unbounded && allowed.cuts && drawn::has_rewrites(scenario), 40),
+            Rule::Longevity(size) => {
+                (size > 0 && is_unbounded && restarts && drawn::has_series(scenario), 2)
+            }
         };
         if applies { runs } else { 0 }
     }
@@ -130,6 +136,7 @@ impl Rule {
                 interruptions::succession(Draft::new(&source, &source.any(), on_run)?)
             }
             Rule::Rewrites => rewrites::run(&source, on_run),
+            Rule::Longevity(size) => longevity::restarts(&source, size, on_run),
         }
     }
 }

@@ -38,6 +38,8 @@ pub(super) fn check(report: &Report, records: &[Record<Text>], cited: &[u64]) ->
     let cause = &report.explained.shown.cause;
     let (state, events) =
         cause.summary.split_once("The main events, in brief:\n").ok_or("no events")?;
+    let (state, faults) = state.split_once(super::faults::TITLE).unwrap_or((state, ""));
+    super::faults::check(report, faults)?;
     let (state, waits) = state.split_once("What the nodes wait for:\n").unwrap_or((state, ""));
     let is_standstill = report
         .scenario

@@ -5,6 +5,7 @@ mod choice;
 mod details;
 mod effect;
 mod entry;
+mod faults;
 mod history;
 mod listing;
 mod nearest;
@@ -17,6 +18,7 @@ mod state;
 mod survey;
 
 pub(crate) use details::{Details, Edited};
+pub(crate) use faults::Needed;
 pub(crate) use short::cut;
 
 use crate::verdict::task::Cause;
@@ -38,6 +40,8 @@ pub(crate) struct Broken<'a> {
     pub(crate) cited: &'a [usize],
     /// Whether it is that something never happens.
     pub(crate) is_liveness: bool,
+    /// The faults that the screen must have.
+    pub(crate) needed: &'a [Needed],
 }
 
 impl Cause {
@@ -87,7 +91,7 @@ pub(crate) fn find(
         title: choice.title.to_string(),
         listing: listing::text(&entries),
         records,
-        ..summary(history, survey, &entries, &cited, broken.is_liveness)
+        ..summary(history, survey, &entries, &cited, broken, narrator.times)
     })
 }
 
@@ -156,20 +160,27 @@ fn summary(
     survey: &Survey,
     entries: &[Entry],
     cited: &BTreeSet<usize>,
-    is_liveness: bool,
+    broken: &Broken,
+    times: Times,
 ) -> Cause {
-    let ranked = nearest::ranked(history, survey, cited, entries, is_liveness);
+    let Broken { is_liveness, needed, .. } = *broken;
+    let ranked = nearest::ranked(history, survey, cited, entries, broken);
     let records = &history.trace.records;
     let marked = entries.iter().filter(|it| it.focus.is_some());
     let involved = ranked.iter().filter(|it| is_liveness || it.focus.is_some());
     let state =
         nodes::rows(history, survey, &involved.map(|it| it.node).collect::<Vec<_>>(), is_liveness);
     let waits = if is_liveness { nodes::waits(history, survey) } else { Vec::new() };
-    let (shown, events) = screen::fitting(&ranked, state.len() + waits.len());
+    let (shown, events) = screen::fitting(&ranked, |shown| {
+        // Their title and the empty line below them take two more lines.
+        let faults = faults::rows(needed, shown, times).len();
+        state.len() + waits.len() + if faults > 0 { faults + 2 } else { 0 }
+    });
     let mut summary = String::new();
     for (title, rows) in [
         ("The state in the end:", state),
         ("What the nodes wait for:", waits),
+        ("The failure needs these faults, besides any below:", faults::rows(needed, &shown, times)),
         ("The main events, in brief:", events),
     ] {
         if !rows.is_empty() {

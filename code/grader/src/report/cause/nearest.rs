@@ -1,5 +1,6 @@
 //! Chooses the events on which a report focuses, and ranks the others by how directly they lead to these.
 
+use super::Broken;
 use super::effect::Action;
 use super::entry::{Entry, Focus};
 use super::history::History;
@@ -44,14 +45,18 @@ pub(super) fn focus_on_standstill(entries: &mut [Entry]) {
 }
 
 /// Returns the entries that are worth a place on the screen, the most telling first. Of similar entries, each further one
-/// counts for less. In a standstill, the exchange that repeats and the last timer that did nothing come first.
+/// counts for less. In a standstill, the exchange that repeats and the last timer that did nothing come first. So does
+/// an exchange whose loss the violation needs.
 pub(super) fn ranked<'a>(
     history: &History,
     survey: &Survey,
     cited: &BTreeSet<usize>,
     entries: &'a [Entry],
-    is_standstill: bool,
+    broken: &Broken,
 ) -> Vec<&'a Entry> {
+    let is_standstill = broken.is_liveness;
+    let before_losses: BTreeSet<_> =
+        broken.needed.iter().flat_map(|it| it.events(history)).collect();
     let mut ranks: Vec<_> =
         distances(history, cited, entries).into_iter().zip(entries).rev().collect();
     let is_idle_timer =
@@ -62,6 +67,7 @@ pub(super) fn ranked<'a>(
         let is_quiet = entry.effects.iter().all(|it| matches!(it.action, Action::SetTimer { .. }));
         *rank = match history.what(entry.record) {
             What::Start if entries.len() > history.trace.nodes as usize + 1 => 2 * FAR,
+            _ if before_losses.contains(&entry.record) => 0,
             What::Timeout { .. } if entry.is_endless && is_quiet => FAR,
             _ if entry.is_endless => usize::from(!entry.does_nothing()),
             _ if Some(entry.record) == idle_timer => 0,

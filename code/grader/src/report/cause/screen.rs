@@ -9,8 +9,12 @@ use std::ops::Range;
 const LINES: usize = 32;
 const FEW: usize = 12;
 
-/// Returns the first entries that fit below these rows of state, in the order of the run, and their lines.
-pub(super) fn fitting<'a>(ranked: &[&'a Entry], state: usize) -> (Vec<&'a Entry>, Vec<String>) {
+/// Returns the first entries that fit, in the order of the run, and their lines. `above` counts the other lines that a
+/// screen with some entries has.
+pub(super) fn fitting<'a>(
+    ranked: &[&'a Entry],
+    above: impl Fn(&[&Entry]) -> usize,
+) -> (Vec<&'a Entry>, Vec<String>) {
     let first = |count: usize| {
         let mut shown = ranked[..count].to_vec();
         shown.sort_by_key(|entry| entry.record);
@@ -19,7 +23,7 @@ pub(super) fn fitting<'a>(ranked: &[&'a Entry], state: usize) -> (Vec<&'a Entry>
     };
     (0..=ranked.len().min(LINES))
         .map(first)
-        .rfind(|it| state + it.1.len() <= LINES)
+        .rfind(|it| above(&it.0) + it.1.len() <= LINES)
         .unwrap_or_default()
 }
 
