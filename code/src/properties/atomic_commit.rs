@@ -19,7 +19,7 @@ where
     numbers_differ(trace)?;
     let commits = Commits::of(trace);
     for (place, tx, outcome) in commits.outcomes() {
-        let other = commits.outcomes().find(|it| it.1 == tx && it.2 != outcome);
+        let other = commits.outcomes_of(tx).find(|it| it.2 != outcome);
         if let Some((first, _, otherwise)) = other.filter(|it| it.0.record < place.record) {
             let [this, that] = [outcome, otherwise].map(|it| format!("{it:?}").to_lowercase());
             let what = format!(

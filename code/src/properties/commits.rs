@@ -17,10 +17,29 @@ pub(crate) struct Commits<'a> {
     pub(crate) asked: BTreeMap<Transaction, Place>,
     /// Indications, in order.
     pub(crate) told: Vec<(Place, CommitEvent)>,
+    /// The same, sorted by transaction, because each recovery in a long run repeats hundreds of outcomes.
+    by_transaction: Vec<(Place, CommitEvent)>,
     nodes: u32,
     crashes: PerNode<Vec<u64>>,
     down: PerNode<bool>,
     calm: bool,
+}
+
+fn transaction(event: CommitEvent) -> Transaction {
+    let (CommitEvent::Ready(tx)
+    | CommitEvent::Decided(tx, _)
+    | CommitEvent::Ended(tx, _)
+    | CommitEvent::WasOver(tx, _)) = event;
+    tx
+}
+
+fn outcome((place, event): &(Place, CommitEvent)) -> Option<(Place, Transaction, Outcome)> {
+    match *event {
+        CommitEvent::Decided(tx, outcome)
+        | CommitEvent::Ended(tx, outcome)
+        | CommitEvent::WasOver(tx, outcome) => Some((*place, tx, outcome)),
+        CommitEvent::Ready(_) => None,
+    }
 }
 
 /// Maximum time in flight of a prompt packet.
@@ -36,6 +55,7 @@ impl<'a> Commits<'a> {
             began: BTreeMap::new(),
             asked: BTreeMap::new(),
             told: Vec::new(),
+            by_transaction: Vec::new(),
             nodes: trace.nodes,
             crashes: PerNode::new(trace.nodes, Vec::new()),
             down: PerNode::new(trace.nodes, false),
@@ -61,7 +81,16 @@ impl<'a> Commits<'a> {
                 _ => {}
             }
         }
+        commits.by_transaction.clone_from(&commits.told);
+        commits.by_transaction.sort_by_key(|(_, event)| transaction(*event));
         commits
+    }
+
+    /// Returns the indications about one transaction, in order.
+    fn told_about(&self, tx: Transaction) -> &[(Place, CommitEvent)] {
+        let start = self.by_transaction.partition_point(|(_, event)| transaction(*event) < tx);
+        let end = self.by_transaction.partition_point(|(_, event)| transaction(*event) <= tx);
+        &self.by_transaction[start..end]
     }
 
     /// Returns every indication that the node was ready to commit the transaction.
@@ -69,7 +98,7 @@ impl<'a> Commits<'a> {
         let it = move |(place, event): &&(Place, CommitEvent)| {
             place.node == node && *event == CommitEvent::Ready(tx)
         };
-        self.told.iter().filter(it).map(|(place, _)| *place)
+        self.told_about(tx).iter().filter(it).map(|(place, _)| *place)
     }
     /// Returns the first indication that the node was ready to commit the transaction.
     pub(crate) fn ready(&self, node: NodeId, tx: Transaction) -> Option<Place> {
@@ -77,12 +106,14 @@ impl<'a> Commits<'a> {
     }
     /// Returns every indication of an outcome, with its transaction.
     pub(crate) fn outcomes(&self) -> impl Iterator<Item = (Place, Transaction, Outcome)> {
-        self.told.iter().filter_map(|(place, event)| match *event {
-            CommitEvent::Decided(tx, outcome)
-            | CommitEvent::Ended(tx, outcome)
-            | CommitEvent::WasOver(tx, outcome) => Some((*place, tx, outcome)),
-            CommitEvent::Ready(_) => None,
-        })
+        self.told.iter().filter_map(outcome)
+    }
+    /// Returns every indication of an outcome of this transaction.
+    pub(crate) fn outcomes_of(
+        &self,
+        tx: Transaction,
+    ) -> impl Iterator<Item = (Place, Transaction, Outcome)> {
+        self.told_about(tx).iter().filter_map(outcome)
     }
     /// Returns the first indication that the transaction had ended at the node.
     pub(crate) fn ended(&self, node: NodeId, tx: Transaction) -> Option<Place> {
@@ -92,7 +123,7 @@ impl<'a> Commits<'a> {
             }
             _ => false,
         };
-        self.told.iter().find(it).map(|(place, _)| *place)
+        self.told_about(tx).iter().find(it).map(|(place, _)| *place)
     }
     /// The participants of a transaction.
     pub(crate) fn participants(&self, tx: Transaction) -> impl Iterator<Item = NodeId> {
