@@ -4,6 +4,7 @@ use crate::Verdict;
 use crate::calls::Place;
 use crate::commits::Commits;
 use contract::facts::{Fact, FactValue};
+use contract::node::NodeId;
 use contract::service::{CommitEvent, CommitRequest, Outcome, Transaction};
 use simulator::printed::assignment;
 use simulator::trace::{Terms, Trace, What};
@@ -40,6 +41,9 @@ where
     V: Terms<Request = CommitRequest, Indication = CommitEvent>,
 {
     let commits = Commits::of(trace);
+    let committed: Vec<_> = commits.nodes().map(|node| Committed::all(&commits, node)).collect();
+    let compare =
+        |due: Place, data: &_| compare(&commits, &committed[due.node.0 as usize], due, data);
     let mut data = vec![BTreeMap::new(); trace.nodes as usize];
     // The last record of the current event after which the data must be checked.
     let mut due: Option<Place> = None;
@@ -54,7 +58,7 @@ where
                 | What::Recover
         );
         if let Some(due) = due.take_if(|_| begins_event) {
-            compare(&commits, due, &data[due.node.0 as usize])?;
+            compare(due, &data[due.node.0 as usize])?;
         }
         match &it.what {
             What::Facts { facts } => {
@@ -70,7 +74,7 @@ where
             _ => {}
         }
     }
-    due.map_or(Ok(()), |due| compare(&commits, due, &data[due.node.0 as usize]))
+    due.map_or(Ok(()), |due| compare(due, &data[due.node.0 as usize]))
 }
 
 /// Like [`readable`], but it holds if no node reports any data.
@@ -83,21 +87,45 @@ where
     if trace.records.iter().any(|it| reports(&it.what)) { readable(trace) } else { Ok(()) }
 }
 
+/// A transaction that commits, and for which a node is ready at some time.
+struct Committed {
+    tx: Transaction,
+    /// The record of the node's first vote.
+    ready: u64,
+    /// The first indication of the commit at any node, and the first of the end at this one.
+    known: Place,
+    ended: Option<Place>,
+    writes: BTreeMap<char, u64>,
+}
+
+impl Committed {
+    /// Returns those of a node, in the order in which they held the locks.
+    fn all(commits: &Commits, node: NodeId) -> Vec<Committed> {
+        let of = |&tx: &Transaction| {
+            let (known, ..) = commits.outcomes_of(tx).find(|it| it.2 == Outcome::Commit)?;
+            let ready = commits.ready(node, tx)?.record;
+            let writes = commits.writes(node, tx).iter().map(|it| (it.key, it.value)).collect();
+            Some(Committed { tx, ready, known, ended: commits.ended(node, tx), writes })
+        };
+        let mut all: Vec<_> = commits.begun.keys().filter_map(of).collect();
+        all.sort_by_key(|it| it.ready);
+        all
+    }
+}
+
 /// Compares the data of a node with the outcomes up to this place.
-fn compare(commits: &Commits, place: Place, data: &BTreeMap<char, u64>) -> Verdict {
+fn compare(
+    commits: &Commits,
+    committed: &[Committed],
+    place: Place,
+    data: &BTreeMap<char, u64>,
+) -> Verdict {
     let (node, is_past) = (place.node, |it: &Place| it.record <= place.record);
-    let committed = commits.outcomes().filter(|it| is_past(&it.0) && it.2 == Outcome::Commit);
-    let mut in_order: Vec<_> =
-        committed.filter_map(|(_, tx, _)| Some((commits.ready(node, tx)?.record, tx))).collect();
-    in_order.sort_unstable();
-    in_order.dedup();
     let mut expected: BTreeMap<char, (u64, Transaction)> = BTreeMap::new();
-    for (_, tx) in in_order {
-        let writes = commits.writes(node, tx).iter().map(|it| (it.key, (it.value, tx)));
-        let writes: BTreeMap<_, _> = writes.collect();
-        let shows = writes.iter().all(|(key, (value, _))| data.get(key) == Some(value));
-        if shows || commits.ended(node, tx).is_some_and(|it| is_past(&it)) {
-            expected.extend(writes);
+    for Committed { tx, ended, writes, .. } in committed.iter().filter(|it| is_past(&it.known)) {
+        let shows = || writes.iter().all(|(key, value)| data.get(key) == Some(value));
+        if ended.as_ref().is_some_and(is_past) || shows() {
+            expected.extend(writes.iter().map(|(&key, &value)| (key, (value, *tx))));
         }
     }
     let wanted = |key: &char| expected.get(key).map(|(value, _)| value);

@@ -6,9 +6,9 @@ use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
 use crate::trials::assumptions::excuse;
 use crate::verdict::earliest::{first_showing, moments};
-use distsys::scenarios::{AnyWorld, Run, Scenario};
+use distsys::scenarios::{AnyWorld, Run, Scenario, drawn};
 use distsys::search::Smallest;
-use distsys::sim::{EventId, Move, Script, What};
+use distsys::sim::{EventId, Fault, Move, Script, What};
 use distsys::spec::Kind;
 use std::collections::BTreeSet;
 
@@ -32,8 +32,12 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
     // An owner may name faults beyond the model, and a smaller run may then need them too.
     let keeps_to_model = !is_about_the_code(guarantee)
         && (scenario.setting().named.is_none() || run.excuse(scenario, kind)?.is_none());
+    // A mistake that shows only at a late restart needs most of its requests, so that each trial is slow and few succeed.
+    let restarts = run.script.faults.iter().flatten().any(|it| matches!(it.1, Fault::Recover(_)));
+    let is_late = restarts && run.parameters.contains_key(drawn::BACKLOG);
+    let left = if is_late { BUDGET / 5 } else { BUDGET };
     let mut trials =
-        Trials { scenario, guarantee, kind, keeps_to_model, flaws, length, left: BUDGET, failing };
+        Trials { scenario, guarantee, kind, keeps_to_model, flaws, length, left, failing };
     let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?.run;
     trials.failing.push(trials.as_played(&best));
     // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.

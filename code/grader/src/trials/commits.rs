@@ -15,6 +15,8 @@ pub(super) fn trials(template: &str) -> Option<Trials> {
                 scenes,
                 hunts,
                 once,
+                // A transaction stores several records, and each recovery repeats all outcomes.
+                longevity: 200,
                 events: 120_000,
                 reordered: 50_000,
                 ..Trials::USUAL

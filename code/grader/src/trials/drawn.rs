@@ -93,7 +93,7 @@ impl Trials {
         match situation.rule()? {
             Rule::Backlog(_) => Some(Rule::Backlog(self.backlog)),
             Rule::Oblivion(size) => Some(Rule::Oblivion(size.min(self.backlog))),
-            Rule::Longevity(size) => Some(Rule::Longevity(size.min(self.backlog))),
+            Rule::Longevity(_) => Some(Rule::Longevity(self.longevity)),
             rule => Some(rule),
         }
     }

@@ -44,6 +44,8 @@ pub(crate) struct Trials {
     pub(crate) scaled: u64,
     /// The number of requests by which a node falls behind. Some READMEs promise fewer than usual.
     pub(crate) backlog: u64,
+    /// The number of operations in a run whose nodes restart late.
+    pub(crate) longevity: u64,
     /// The number of events for the guided search.
     pub(crate) events: u64,
     /// The number of events for the search in rounds.
@@ -65,6 +67,7 @@ impl Trials {
         adversarial: 1,
         scaled: 100,
         backlog: distsys::search::LARGE,
+        longevity: distsys::search::MODERATE,
         events: 120_000,
         reordered: 20_000,
         searches_progress: true,

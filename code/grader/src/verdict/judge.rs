@@ -5,6 +5,7 @@ use super::known::{Known, smaller};
 use super::searches::{InVain, search, vary};
 use super::task::{Answer, Player, Task};
 use crate::solution::guard::NO_PANIC;
+use crate::solution::limits::is_large;
 use crate::trials::Situation;
 use crate::trials::plan::{Effort, Plan, worst};
 use distsys::scenarios::{Run, Scenario};
@@ -211,6 +212,10 @@ impl Grading<'_> {
         let (Why::Broken(guarantee), []) = (why, &self.failed[..]) else { return step };
         let Grading { template, scenario, .. } = *self;
         step_of(template.steps, step, (scenario, guarantee), || {
+            // Shrinking a large run may meet its limit of time, and the report would then try that again.
+            if is_large(scenario, run) {
+                return Runs::Crashes;
+            }
             let shrunk = self.shrink(run, guarantee);
             let class = self.class_of(&shrunk).unwrap_or(Runs::Crashes);
             self.grade.shrunk = Some((run.clone(), shrunk));

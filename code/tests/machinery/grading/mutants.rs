@@ -4,7 +4,7 @@
 use crate::grading::sources;
 use crate::grading::start::{graded, graded_by_sample};
 use distsys::scenarios::{Run, Scenario};
-use grader::foreign::{carry_out, class_of, step_of, why_step_fails};
+use grader::foreign::{carry_out, class_of, is_large, step_of, why_step_fails};
 use grader::{Answer, Effort, Failure, InProcess, Plan, Player, Task, Why, watched};
 use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -253,6 +253,9 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
         carry_out(&scenario, Task::Play { run: found.run.clone(), twice: false }, &mut |_| {});
     let why = why_step_fails(template.steps, found.step - 1, &scenario, &answer);
     let smallest = || {
+        if is_large(&scenario, &found.run) {
+            return step.runs;
+        }
         let shrink = Task::Shrink { run: found.run.clone(), guarantee: found.guarantee.clone() };
         let Answer::Smallest(run) = carry_out(&scenario, shrink, &mut |_| {}) else { panic!() };
         class_of(&run, scenario.parameters(&run.parameters).expect("they fit").nodes())
