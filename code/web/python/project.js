@@ -51,7 +51,8 @@ class PythonProject {
         let drawn;
         try {
             report = /** @type {PythonReport} */ (await this.sandbox.ask("grade", this.name, code, !isWhole && this.result.failure));
-            this.mark(this.running(), "failed");
+            // A failure may have been charged to an earlier step than the one that was running.
+            this.mark(this.running(), this.steps.some((step) => step.is === "failed") ? "not graded" : "failed");
             if (report.passed) report.remarks.unshift(...this.remarks);
             drawn = this.result.show(report, code, report.passed ? this.steps : this.stepsIn(report.recording));
             if (report.passed && !this.isProblem) this.solve();

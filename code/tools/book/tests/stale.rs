@@ -311,6 +311,22 @@ fn a_program_that_fails_with_another_variable_fails_the_build() {
 }
 
 #[test]
+#[ignore = "needs mdBook and Python"]
+fn a_build_shows_what_a_program_prints_now_whichever_file_it_reads() {
+    let notebook = Notebook::new();
+    let program =
+        "import os\nprint(open(os.path.join(os.pardir, os.pardir, 'far' + 'away')).read())";
+    fs::write(notebook.path("src/n/far.py"), program).unwrap();
+    fs::write(notebook.path("src/n/run.md"), "# R\n\n{{#run far.py}}\n").unwrap();
+    for word in ["earlier", "later"] {
+        fs::write(notebook.path("faraway"), word).unwrap();
+        let site = notebook.build(&Settings::new(), "site");
+        let page = String::from_utf8_lossy(&site[Path::new("n/run.html")]);
+        assert!(page.contains(&format!(">{word}<")), "{word}");
+    }
+}
+
+#[test]
 #[ignore = "needs mdBook"]
 fn a_comment_in_a_list_of_the_summary_drops_no_page() {
     let notebook = Notebook::new();

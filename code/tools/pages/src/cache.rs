@@ -27,12 +27,14 @@ pub(crate) struct Cache<'a> {
     pub(crate) inputs: Inputs<'a>,
     /// The folder of the results, and the version of this program. Without them, nothing is kept.
     store: Option<(Store, String)>,
+    /// Whether the site is for publishing. An owner's program may read any file, so only a server shows its last output.
+    pub(crate) reruns_programs: bool,
 }
 
 impl<'a> Cache<'a> {
     /// Creates a cache that keeps nothing.
     pub(crate) fn none(project: &'a Project) -> Self {
-        Self { inputs: Inputs::new(project), store: None }
+        Self { inputs: Inputs::new(project), store: None, reruns_programs: false }
     }
 
     /// Opens the results of the preprocessor. Builds with and without `solutions` share none.

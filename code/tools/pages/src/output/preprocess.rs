@@ -283,13 +283,19 @@ fn outline_for<'a>(
     settings: &Settings,
 ) -> Result<Outline<'a>> {
     let mut outline = Outline::kept(project, !settings.hides_solutions)?;
+    outline.reader.vault.cache.reruns_programs = !has_server(config);
     outline.reader.vault.draws_mermaid = !config["preprocessor"]["mermaid"].is_null();
     outline.reader.vault.has_print_page = config["output"]["html"]["print"]["enable"] != false;
     Ok(outline)
 }
 
+/// Returns whether the pages are for either server, and so not for publishing.
+pub(super) fn has_server(config: &Value) -> bool {
+    config["preprocessor"]["notebook"][PREVIEW] == true || is_served(config)
+}
+
 /// Returns whether stock `mdbook serve` asks for the pages.
-pub(super) fn is_served(config: &Value) -> bool {
+fn is_served(config: &Value) -> bool {
     !config["output"]["html"]["live-reload-endpoint"].is_null()
 }
 

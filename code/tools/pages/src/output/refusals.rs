@@ -6,7 +6,7 @@ use notes::document::Document;
 use notes::problem::Problem;
 use serde_json::Value;
 
-use super::preprocess::{PREVIEW, is_served};
+use super::preprocess::{PREVIEW, has_server};
 use crate::index::outline::Outline;
 use crate::index::public::{Names, Publication, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
@@ -41,8 +41,7 @@ pub(super) fn check_hiding(config: &Value, withheld: &Withheld) -> Result<()> {
 
 /// Stops a build if these pages have a failed `{{#run}}`. A server goes on, because the code is still being written.
 pub(super) fn check_runs(config: &Value, failed: &[String]) -> Result<()> {
-    let is_preview = config["preprocessor"]["notebook"][PREVIEW] == true;
-    if failed.is_empty() || is_preview || is_served(config) {
+    if failed.is_empty() || has_server(config) {
         return Ok(());
     }
     bail!("a {{{{#run}}}} of {} has failed, as a warning above explains", failed.join(" and "))

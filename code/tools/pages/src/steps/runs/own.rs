@@ -144,7 +144,7 @@ impl<'a> OwnRun<'a> {
         let (store, name) = (Store(scratch.clone()), format!("{self:?} {limit:?}"));
         let surroundings = self.surroundings();
         // A grade takes long and fails no test, so builds and tests share it.
-        let is_kept = cache.keeps_results() || self.task == Task::Grade;
+        let is_kept = cache.keeps_results() && !cache.reruns_programs || self.task == Task::Grade;
         let last = is_kept.then(|| store.load::<LastRun>(&name, &surroundings)).flatten();
         let mut before = Inputs::read(project, self, needs);
         if let Some(output) = last.as_ref().and_then(|last| last.output_for(&before)) {

@@ -1,4 +1,4 @@
-//! Keeps the output of a program until a file in its folder changes.
+//! Keeps the output of a program for a server, until a file in its folder changes.
 //!
 //! The cache of the pages keeps nothing whose inputs change while it is made. But a program may write a file in every run, and a
 //! server builds again after each write, so it would never rest.
