@@ -231,7 +231,7 @@ impl FaultTolerantCommit {
     }
 
     /// Counts a vote at a participant, which prepares first if the vote has overtaken the request.
-    fn on_vote(&mut self, vote: Vote, ctx: &mut Context<Self>) {
+    fn on_vote(&mut self, vote: &Vote, ctx: &mut Context<Self>) {
         if !vote.replicas.contains(&ctx.me) {
             return;
         }
@@ -276,7 +276,7 @@ impl Layer for FaultTolerantCommit {
             Hear::Link(Deliver { msg: Packet::Prepare(tx, replicas), .. }) => {
                 self.on_prepare(tx, &replicas, ctx);
             }
-            Hear::Order(Deliver { msg: vote, .. }) => self.on_vote(vote, ctx),
+            Hear::Order(Deliver { msg: vote, .. }) => self.on_vote(&vote, ctx),
             Hear::Detector(Suspicion::Suspect(node)) => self.on_suspect(node, ctx),
             Hear::Detector(Suspicion::Restore(node)) => {
                 self.suspected.remove(&node);

@@ -142,6 +142,15 @@ const RADIUS: i32 = 12;
 /// Height of the columns' headings.
 const HEADINGS: i32 = 44;
 
+/// Returns the title of a column with `count` nodes, the words for their number, and their class.
+fn heading(round: usize, rounds: usize, count: usize) -> (String, String, &'static str) {
+    match round {
+        0 => ("start".to_string(), "1 node".to_string(), "run-note"),
+        _ if round < rounds => (format!("round {round}"), format!("{count} new"), "run-note"),
+        _ => ("missed".to_string(), format!("{count} nodes"), "run-violation"),
+    }
+}
+
 /// Draws a run among [`NODES`] nodes: a column for each round, with an arrow for the first packet to reach each node,
 /// and a red column for the nodes that no packet reaches. `id` must be unique on the page.
 pub fn picture(id: &str, trace: &TraceOf<BestEffortBroadcast<Word>>) -> String {
@@ -158,11 +167,7 @@ pub fn picture(id: &str, trace: &TraceOf<BestEffortBroadcast<Word>>) -> String {
     let mut in_words = Vec::new();
     for (round, column) in columns.iter().enumerate() {
         let count = column.len();
-        let (title, size, class) = match round {
-            0 => ("start".to_string(), "1 node".to_string(), "run-note"),
-            _ if round < rounds => (format!("round {round}"), format!("{count} new"), "run-note"),
-            _ => ("missed".to_string(), format!("{count} nodes"), "run-violation"),
-        };
+        let (title, size, class) = heading(round, rounds, count);
         let x = COLUMN / 2 + round as i32 * COLUMN;
         let _ = writeln!(shapes, "<text x=\"{x}\" y=\"18\">{title}</text>");
         let _ = writeln!(shapes, "<text class=\"run-time\" x=\"{x}\" y=\"35\">{size}</text>");

@@ -1,12 +1,12 @@
 """Notes the exceptions that no code catches, but that leave the exit status at 0: those of threads, tasks and children.
 
-An exception counts if Python reports it. One that stays in a future for which nothing asks has been ignored on purpose, as a quorum
-ignores a straggler, and counts only if it is a failed assertion.
+An exception counts if Python reports it. One that stays in a future for which nothing asks has been ignored on purpose, as
+a quorum ignores a straggler, and counts only if it is a failed assertion.
 
 Python imports this module at its start, because its folder is on PYTHONPATH, and so does every child. Each exception adds a
 line to the file that NOTEBOOK_UNCAUGHT names. A traceback that the program prints by itself adds none.
 
-The module imports nothing that is not built into Python or loaded already, because a program may have its own `queue.py` or `random.py`.
+The module imports nothing that is not built into Python or loaded already, because a program may have its own `queue.py`.
 """
 
 import atexit
