@@ -31,7 +31,7 @@ fn a_disk_that_forgets_is_found_out() {
         cluster.kill(node);
         fs::remove_file(cluster.folder(node).join("stable")).unwrap();
         fs::remove_file(folder.join(format!("{node}.watermark"))).unwrap();
-        cluster.restart(node, &[]).unwrap();
+        cluster.restart(node, &["--new".into()]).unwrap();
     }
     done(&mut client, "get", &pair("x", None));
     let report = judged(&folder);

@@ -20,7 +20,7 @@ export async function testLectures({ open, test }) {
         await page.emulateMedia({ media: "print" });
         assert.ok(await page.locator("#ties-and-deletions").isHidden());
         await page.emulateMedia({ media: "screen" });
-        await page.locator("#ties-and-deletions + button").click();
+        await page.getByRole("button", { name: "Ties and deletions" }).click();
         assert.deepEqual(await shown(), [true, false, true, false]);
         await page.getByRole("button", { name: "Fugue has the same entries" }).click();
         await page.getByRole("link", { name: "Fugue", exact: true }).first().click();

@@ -1,13 +1,18 @@
 //! The same picture in fewer elements. On a screen, each event is an element with a tooltip, which paper does not need.
 
-use crate::tree::{Element, Node};
+use super::light::is;
+use crate::tree::{Element, Node, write};
 
 /// The classes of paths that have no filling, and look the same when they are parts of one path.
 const STROKES: [&str; 7] =
     ["run-line", "run-gap", "run-dots", "run-request", "run-deliver", "run-tick", "run-way"];
 
 /// Dissolves the groups that have no style, joins the strokes of each class, and puts consecutive arrows into one group.
-pub(super) fn joined(shapes: Vec<Node>) -> Vec<Node> {
+pub(super) fn joined(mut shapes: Vec<Node>) -> Vec<Node> {
+    // Every picture defines the hatching of a pause, but few have one.
+    if shapes.iter().any(|shape| is(shape, "defs")) && !write(&shapes).contains("url(") {
+        shapes.retain(|shape| !is(shape, "defs"));
+    }
     let ungrouped = shapes.into_iter().flat_map(|shape| match shape {
         Node::Element(group) if group.attribute("class") == "run-mark" => group.children,
         other => vec![other],
@@ -63,7 +68,7 @@ fn attributes(class: &str, way: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tree::{parse, write};
+    use crate::tree::parse;
 
     #[test]
     fn only_consecutive_arrows_of_one_style_share_a_group() {
@@ -71,6 +76,13 @@ mod tests {
         let rest = arrow(" run-quiet", "c") + &arrow("", "d");
         let shapes = parse(&(arrow("", "a") + "\n" + &arrow("", "b") + &rest));
         assert_eq!(write(&joined(shapes)), arrow("", "ab") + "\n" + &rest);
+    }
+
+    #[test]
+    fn a_pattern_stays_only_if_it_is_used() {
+        let used = "<defs></defs><rect fill=\"url(#a)\"></rect>";
+        assert_eq!(write(&joined(parse(used))), used);
+        assert_eq!(write(&joined(parse("<defs></defs><rect></rect>"))), "<rect></rect>");
     }
 
     #[test]
