@@ -110,6 +110,8 @@ fn a_fork_of_the_last_release_merges_and_builds() {
     fork.git(&["add", "--all"]);
     fork.git(&["commit", "--allow-empty", "--message=Newer"]);
     for leaves_a_blank_line in [true, false] {
+        // An owner of the release has nothing that a newer build writes, and the release would not ignore it.
+        fork.git(&["clean", "-dfqx", "--exclude=target"]);
         fork.git(&["checkout", "-B", "owner", &release]);
         work_as_an_owner(&fork, leaves_a_blank_line);
         fork.git(&["merge", "--no-edit", "newer"]);
