@@ -14,8 +14,8 @@ pub(crate) struct Recovered<N: Real> {
 }
 
 impl<N: Real> Recovered<N> {
-    /// Reads the stable storage, and records the new start there. Returns `None` for a node that has run before, if its
-    /// algorithm assumes that a crashed node never comes back.
+    /// Reads the stable storage, and records the new start there. Returns `None` for a node that
+    /// has run before, if its algorithm assumes that a crashed node never comes back.
     pub(crate) fn open(place: &Place, start: Start) -> Result<Option<Self>, String> {
         let (mut store, entries) = Store::open(place, &start)?;
         let (mut stable, mut starts) = (N::Stable::default(), 0);

@@ -33,14 +33,15 @@ pub(super) fn open<N: Real>(
     Recovered::open(&Place { folder: &folder, nodes, disk, intent }, start)
 }
 
-/// Maelstrom numbers its clients anew in each test, and sends each `init` from a new one. The first clients therefore
-/// start the nodes, and any later one restarts a node.
+/// Maelstrom numbers its clients anew in each test, and sends each `init` from a new one. The first
+/// clients therefore start the nodes, and any later one restarts a node.
 fn begins_a_test(init: &Message, nodes: u32) -> bool {
     let client = init.src.strip_prefix('c').and_then(|number| number.parse::<u32>().ok());
     client.is_none_or(|client| client <= nodes)
 }
 
-/// Returns the ID of Maelstrom's process, which keeps simultaneous tests apart. On Windows, only one can run at a time.
+/// Returns the ID of Maelstrom's process, which keeps simultaneous tests apart. On Windows, only
+/// one can run at a time.
 fn parent() -> u32 {
     cfg_select! {
         unix => std::os::unix::process::parent_id(),

@@ -1,4 +1,5 @@
-//! Submissions that reach beyond their folders, towards files and a server that the test has set up.
+//! Submissions that reach beyond their folders, towards files and a server that the test has set
+//! up.
 
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]

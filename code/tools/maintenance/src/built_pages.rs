@@ -17,13 +17,14 @@ use pages::paths::address;
 use site::book_toml;
 use site::mdbook::{self, Build};
 
-/// Checks that the course builds without a warning, and that its headings get the ids that the check of the links
-/// believes in.
+/// Checks that the course builds without a warning, and that its headings get the ids that the
+/// check of the links believes in.
 pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     let (program, destination) = (mdbook::find(project)?, project.target().join(FOLDER));
     let mut problems = build(project)?;
     problems.retain(|problem| !is_about_notes(&problem.what, pages));
-    // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked all the same.
+    // An owner's headings may use forms whose ids only mdBook knows. The links to them are checked
+    // all the same.
     let outline = Outline::read(project, !book_toml::settings(project)?.hides_solutions)?;
     for page in pages.iter().filter(|page| is_of_the_course(&page.name)) {
         problems.extend(missing_ids(
@@ -35,7 +36,8 @@ pub(crate) fn check(project: &Project, pages: &[Page]) -> Result<CheckResult> {
     Ok(CheckResult::Checked(problems))
 }
 
-/// The pages that are not the same when they are built without the others, as `cargo book serve` does after an edit.
+/// The pages that are not the same when they are built without the others, as `cargo book serve`
+/// does after an edit.
 fn different_alone(
     project: &Project,
     program: &Path,
@@ -55,7 +57,8 @@ fn different_alone(
     Ok(differ.map(|name| Problem::new(&format!("src/{name}"), what)).collect())
 }
 
-/// Returns whether a complaint is only a warning, in a notebook with an owner's pages, and names no page of the course.
+/// Returns whether a complaint is only a warning, in a notebook with an owner's pages, and names no
+/// page of the course.
 fn is_about_notes(complaint: &str, pages: &[Page]) -> bool {
     let (ours, own): (Vec<_>, Vec<_>) = pages.iter().partition(|it| is_of_the_course(&it.name));
     let is_named = |page: &Page| complaint.contains(&format!("`{}`", page.below_src()));

@@ -1,4 +1,5 @@
-//! The commands and checks of the course's maintainers. No command of a reader or an owner compiles them.
+//! The commands and checks of the course's maintainers. No command of a reader or an owner compiles
+//! them.
 
 mod api_examples;
 pub mod bless;

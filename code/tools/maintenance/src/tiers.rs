@@ -11,8 +11,8 @@ use snippets::passes::Passes;
 use crate::stale::Kind;
 use crate::{api_examples, browser, commands, generated, house_rules, variants};
 
-/// Runs these tests, and the other checks of their tier. The searches that take long, and the browser, are only for
-/// [`Mode::Thorough`].
+/// Runs these tests, and the other checks of their tier. The searches that take long, and the
+/// browser, are only for [`Mode::Thorough`].
 pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     let start = Instant::now();
     let pages = Page::all(project)?;
@@ -33,7 +33,8 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
             check_the_rest(project, &pages, compiled, sum);
         }
         if mode == Mode::Thorough {
-            // Only the usual seeds give the figures on the pages. These are the same tests, so they are not counted.
+            // Only the usual seeds give the figures on the pages. These are the same tests, so they
+            // are not counted.
             let usual =
                 || anyhow::Ok(CheckResult::Checked(compiled.run(Mode::Usual, &passes)?.problems));
             sum.add("tests with the usual seeds", usual);
@@ -47,7 +48,8 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     summary.end()
 }
 
-/// Checks the examples in the library's documentation, and that the snippets of the lessons are strict enough.
+/// Checks the examples in the library's documentation, and that the snippets of the lessons are
+/// strict enough.
 fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
     house_rules::check_snippets(project, pages, &compiled.externs, sum);
     sum.add("pairs of a lesson and a broken variant", || {
@@ -58,7 +60,8 @@ fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &
     });
 }
 
-/// Types the commands that README and the pages print, and checks the recorded runs and the course's tables.
+/// Types the commands that README and the pages print, and checks the recorded runs and the
+/// course's tables.
 pub fn run_commands(project: &Project) -> Result<()> {
     let mut summary = Summary::default();
     generated::check(project, &[Kind::Runs, Kind::Stamp, Kind::Tables], &mut summary)?;

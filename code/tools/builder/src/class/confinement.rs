@@ -9,7 +9,8 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::{env, thread};
 
-/// The beginnings of the environment variables that a compiler or an interpreter needs. Others may be secrets.
+/// The beginnings of the environment variables that a compiler or an interpreter needs. Others may
+/// be secrets.
 const VARIABLES: [&str; 9] =
     ["CARGO", "HOME", "LANG", "LC_", "LD_LIBRARY_PATH", "PATH", "PYTHON", "RUST", "TERM"];
 
@@ -23,7 +24,8 @@ pub(super) struct Access {
     pub(super) lists: Vec<PathBuf>,
     /// It may also change these. The first is its temporary folder.
     pub(super) writes: Vec<PathBuf>,
-    /// Whether it may set the permissions and dates of files, as a compiler must. The system cannot limit that to some files.
+    /// Whether it may set the permissions and dates of files, as a compiler must. The system cannot
+    /// limit that to some files.
     pub(super) sets_attributes: bool,
 }
 

@@ -9,7 +9,8 @@ use std::process::Command;
 /// The history of the pages in one folder.
 pub(super) struct Commits {
     src: PathBuf,
-    /// A shallow clone gives all old lines the date of its first commit, which is later in each such clone.
+    /// A shallow clone gives all old lines the date of its first commit, which is later in each
+    /// such clone.
     is_complete: OnceCell<bool>,
     /// The time of each line of a page. One that is not committed has none.
     pages: BTreeMap<String, Vec<Option<i64>>>,
@@ -35,7 +36,8 @@ impl Commits {
                 .is_some_and(|it| it.trim() == "false")
         };
         self.is_complete.get_or_init(is_complete).then_some(())?;
-        // Moving or indenting a card does not change it, and neither does a rebase, which keeps the author's time.
+        // Moving or indenting a card does not change it, and neither does a rebase, which keeps the
+        // author's time.
         let blame = self.git(&["blame", "-M", "-w", "--line-porcelain", "--", page])?;
         let (mut times, mut is_committed) = (Vec::new(), true);
         for line in blame.lines() {

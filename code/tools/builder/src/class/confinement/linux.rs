@@ -11,7 +11,8 @@ use seccompiler::{BpfProgram, SeccompAction, SeccompFilter};
 /// The oldest version that keeps a program from truncating other files.
 const OLDEST: ABI = ABI::V3;
 
-/// What any program needs to read. Landlock also keeps it from the memory and the environment of other processes.
+/// What any program needs to read. Landlock also keeps it from the memory and the environment of
+/// other processes.
 const SYSTEM: [&str; 11] = [
     "/bin",
     "/dev/random",

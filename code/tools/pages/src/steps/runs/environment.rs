@@ -1,11 +1,13 @@
-//! The environment variables that a page's program sees. Its result is kept only while they stay the same.
+//! The environment variables that a page's program sees. Its result is kept only while they stay
+//! the same.
 
 use std::collections::BTreeMap;
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::process::Command;
 
-/// Variables that say only how the build was started. They differ between commands, so programs do not get them.
+/// Variables that say only how the build was started. They differ between commands, so programs do
+/// not get them.
 const OF_THE_BUILD: [&str; 9] = [
     "BOOK_",
     "CARGO_MANIFEST_",
@@ -18,8 +20,8 @@ const OF_THE_BUILD: [&str; 9] = [
     "SHLVL",
 ];
 
-/// The variable by which the preprocessor hands its hash to the tests of `mdbook test`. These get the same variables from
-/// the owner, but further ones from rustdoc instead of Cargo.
+/// The variable by which the preprocessor hands its hash to the tests of `mdbook test`. These get
+/// the same variables from the owner, but further ones from rustdoc instead of Cargo.
 pub(crate) const HANDED_ON: &str = "BOOK_ENVIRONMENT";
 
 fn is_hidden(name: &OsStr) -> bool {
