@@ -10,6 +10,8 @@ use crate::story::Story;
 use crate::svg::{Live, Medium, draw};
 use crate::transcript::Narrator;
 use crate::{Style, Text, Trace};
+use contract::node::Time;
+use std::collections::BTreeSet;
 
 /// Returns the run as [`crate::svg::live`] does, but no wider than the box. `number` returns the number that a
 /// record has in the SVG.
@@ -20,7 +22,10 @@ pub fn live(
     space: Space,
     number: &dyn Fn(usize) -> usize,
 ) -> Live {
-    let story = Story::drawn(trace, style);
+    let mut story = Story::drawn(trace, style);
+    // A report names the time of each marked event.
+    let marked = style.marked.iter().filter_map(|&index| trace.records.get(index));
+    story.named_times = marked.map(|record| record.at).collect();
     let teller = Narrator::of(&story, style);
     let Boxed { mut layout, letters, .. } = lay_out(&story, style, space);
     let heights = layout.heights(trace);
@@ -39,12 +44,19 @@ fn renumber(layout: &mut Layout, number: &dyn Fn(usize) -> usize) {
     }
 }
 
-/// Returns the run as an SVG file for the first of these widths, with rings around the marked records.
+/// Returns the run as an SVG file for the first of these widths, with rings around the marked records, and with
+/// `named_times` on its axis.
 ///
 /// For a page's script, the file also has the transcript and, unless it fits as it is, a layout for the second width. Neither
 /// is drawn. It has only the rules of style that it uses, because there are hundreds of these files.
-pub fn file(trace: &Trace<Text>, style: &Style, (wide, narrow): (i32, i32)) -> String {
-    let story = Story::drawn(trace, style);
+pub fn file(
+    trace: &Trace<Text>,
+    style: &Style,
+    named_times: BTreeSet<Time>,
+    (wide, narrow): (i32, i32),
+) -> String {
+    let mut story = Story::drawn(trace, style);
+    story.named_times = named_times;
     let teller = Narrator::of(&story, style);
     let within = |width| {
         let Boxed { mut layout, letters, .. } =

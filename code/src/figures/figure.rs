@@ -3,7 +3,7 @@
 use super::annotations::Annotations;
 use super::annotations::shapes::annotate;
 use super::drawing::{COLOURS, CSS, escape, identifier};
-use super::layout::fit::{PHONE, fitted};
+use super::layout::fit::{BESIDE_CAPTION, fitted};
 use super::layout::measure::Point;
 use super::layout::{Label, Layout, Look, Place, SpanKind, Standing};
 use super::plot::CSS as LINES;
@@ -88,7 +88,7 @@ pub fn file(trace: &Trace<Text>, style: &Style) -> String {
 fn laid_out(story: &Story, style: &Style) -> Layout {
     // Labels can be broken into lines, so they are cut short only if the picture would get too wide.
     let longer = Style { width: style.width.max(LABEL), ..style.clone() };
-    let layout = Some(fitted(story, &longer)).filter(|layout| layout.width <= PHONE);
+    let layout = Some(fitted(story, &longer)).filter(|layout| layout.width <= BESIDE_CAPTION);
     layout.unwrap_or_else(|| fitted(story, style))
 }
 

@@ -30,6 +30,8 @@ pub struct Story<'a> {
     pub turns: BTreeMap<usize, Turn>,
     /// What a figure adds to the picture.
     pub(crate) annotations: Annotations,
+    /// The times that a text names, and that the axis must therefore show.
+    pub(crate) named_times: BTreeSet<Time>,
     /// Finds the visible part of packets, if lower layers are hidden.
     nested: Option<Nested<'a>>,
     /// Deliveries of buffered messages, by the records of their receipts.
@@ -129,6 +131,7 @@ impl<'a> Story<'a> {
             folds,
             turns,
             annotations: Annotations::default(),
+            named_times: BTreeSet::new(),
             nested: None,
             until,
             of_record,

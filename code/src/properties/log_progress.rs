@@ -7,6 +7,7 @@ use contract::node::{NodeId, PerNode, SECONDS, Time};
 use contract::service::{LogCall, LogEvent, MemberChange};
 use simulator::trace::{Loss, Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// Termination: the appends, reads and changes of every member are carried out, and every member
 /// commits the whole log and indicates who the members are. The members are those in the most
@@ -191,11 +192,16 @@ where
         let due = at.max(calm_since) + PROMPTLY;
         let is_late = logged.get(&*msg).is_none_or(|at| *at > due) || !delivered.contains(&msg);
         if is_late && members.contains(&node) && !all[node].is_down {
-            let explanation = format!("{msg} from node {node} is still waiting at {}", ms(due));
+            let explanation = still_waiting(&msg, node, at..due);
             return Err(Violation { explanation, records: vec![index] });
         }
     }
     Ok(())
+}
+
+fn still_waiting(msg: &str, node: NodeId, wait: Range<Time>) -> String {
+    let (appended, waited) = (ms(wait.start), ms(wait.end - wait.start));
+    format!("{msg}, which node {node} appends at {appended}, is still waiting {waited} later")
 }
 
 /// Returns the last time at which a link to a node that is up in the end had lost every packet for a second.

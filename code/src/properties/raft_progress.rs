@@ -8,6 +8,7 @@ use contract::node::{MILLIS, NodeId, PerNode, SECONDS, Time};
 use contract::service::{Broadcast, Deliver};
 use simulator::PacketId;
 use simulator::trace::{Record, Terms, Trace, What};
+use std::collections::BTreeMap;
 
 /// Time that a node must have led before anything is expected of it, and the longest time without a
 /// leader.
@@ -34,11 +35,7 @@ where
         return Ok(());
     }
     if end.last_led + LONG < end.at {
-        let explanation = format!(
-            "a majority is up, but no node leads from {} until the end of the run",
-            ms(end.last_led)
-        );
-        return Err(Violation { explanation, records: Vec::new() });
+        return Err(Violation { explanation: end.without_leader(), records: Vec::new() });
     }
     let Some((leader, since)) = end.leader().filter(|(_, since)| since + LONG < end.at) else {
         return end.no_endless_elections();
@@ -245,6 +242,8 @@ struct End<'a> {
     elections: u32,
     /// Last time at which any node was seen to lead.
     last_led: Time,
+    /// The number of candidates in each term since then.
+    candidates: BTreeMap<u64, u32>,
     /// Broadcasts since the last crash of their node: the record, the node, and the message.
     broadcast: Vec<(u64, NodeId, String)>,
     /// Nodes that are down at the end.
@@ -262,6 +261,7 @@ impl<'a> End<'a> {
             since: PerNode::new(nodes, 0),
             elections: 0,
             last_led: 0,
+            candidates: BTreeMap::new(),
             broadcast: Vec::new(),
             down: PerNode::new(nodes, false),
             paused: PerNode::new(nodes, false),
@@ -294,6 +294,10 @@ impl<'a> End<'a> {
             }
             if now.leads || before.leads {
                 end.last_led = now.at;
+                end.candidates.clear();
+            }
+            if now.role == "candidate" && now.term > before.term {
+                *end.candidates.entry(now.term).or_default() += 1;
             }
             end.states[node] = now;
             Ok(())
@@ -325,6 +329,16 @@ impl<'a> End<'a> {
             }
             _ => {}
         }
+    }
+
+    /// Says since when no node has led, and whether split votes are the reason.
+    fn without_leader(&self) -> String {
+        let since = ms(self.last_led);
+        let are_all_split =
+            self.candidates.len() > 1 && self.candidates.values().all(|&count| count > 1);
+        let reason = ". In every election, several nodes stand at once and split the votes";
+        let reason = if are_all_split { reason } else { "" };
+        format!("a majority is up, but no node leads from {since} until the end of the run{reason}")
     }
 
     /// Checks that a message has reached a log if many leaders have had the chance to append it.

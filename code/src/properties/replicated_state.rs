@@ -5,7 +5,7 @@ use crate::{Verdict, Violation, ms};
 use contract::layer::Value;
 use contract::node::{NodeId, PerNode};
 use contract::service::{Applied, Perform};
-use simulator::trace::{Terms, Trace, What};
+use simulator::trace::{Record, Terms, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Update, and the node that requested it. No node may request the same update twice.
@@ -120,7 +120,17 @@ where
                 let explanation = format!(
                     "node {node} has applied {update:?} from {by}, but node {other} never does"
                 );
-                return Err(Violation { explanation, records: Vec::new() });
+                let applies_it = |record: &Record<V>| match &record.what {
+                    What::Deliver { indication } => {
+                        record.node == *node
+                            && indication.from == *by
+                            && indication.update == **update
+                    }
+                    _ => false,
+                };
+                let application = trace.records.iter().position(applies_it);
+                let records = Vec::from_iter(application.map(|index| index as u64));
+                return Err(Violation { explanation, records });
             }
         }
     }

@@ -273,6 +273,8 @@ fn recorded_the_run_is_drawn_without_an_order() {
         marks.instant(&run.at(C).receipts().containing(msg), &format!("{msg} arrives"))
     };
     let annotations = WORKED[..3].iter().fold(Annotations::new().omit(&run.deliveries()), name);
+    // Equal packets share a label.
+    let annotations = annotations.label(&run.on_link(C, B).sends(), "");
     let caption = "A broadcasts m1 and m3. B broadcasts m2 after m1 has reached it. The packets \
                    reach C in the order m2, m3, m1, and C then broadcasts m4.";
     golden::check_figure("arrivals-run", caption, &trace, &Style::default(), &annotations);

@@ -2,6 +2,7 @@
 // @ts-check
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
+import { labelFaults } from "./label-faults.mjs";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -13,7 +14,7 @@ const SOURCE = new URL("../../../src/", import.meta.url);
 const LAPTOP = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 /** The smallest size of letters on the screen, in pixels. */
-const LEGIBLE = 9;
+const LEGIBLE = 10;
 
 /** Returns the paths of the lessons, without their extension. */
 export function lessons() {
@@ -82,6 +83,22 @@ export async function testFigures({ open, test, each }) {
         });
         assert.deepEqual(faults, []);
         assert.ok(pictures > 300, `only ${pictures} pictures were measured`);
+    });
+
+    await test(sweep("on a phone, no label of a chapter's figure lies on another label or arrow"), async () => {
+        /** @type {string[]} */
+        const faults = [];
+        await each(lessons().filter((path) => path.startsWith("ch")), async (path) => {
+            const { page } = await open(path, PHONE);
+            await page.evaluate(inspect, LEGIBLE);
+            for (const svg of await page.locator("figure.run .run-box:not(.lab[data-lab] *, .lab-live *) > svg:visible").all()) {
+                /** @type {string[]} */
+                const found = await svg.evaluate(labelFaults);
+                faults.push(...found.filter((fault) => / another (label|arrow)$/.test(fault)).map((fault) => `${path}: ${fault}`));
+            }
+            await page.close();
+        });
+        assert.deepEqual(faults, []);
     });
 
     await test("the run of an example shows its stores, unless the example hides them", async () => {

@@ -64,7 +64,10 @@ fn only_what_is_committed_is_written() {
 #[test]
 fn recorded_r7_1_shows_the_phases_and_what_is_stored() {
     let figure = distsys::lectures::CourseRun::named("R7.1").unwrap().figure();
+    // A label may be broken into lines.
+    let lines = figure.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit_once('>'));
+    let labels = lines.map(|(_, words)| words).collect::<Vec<_>>().join(" ");
     for text in ["phase 1", "phase 2", "on disk: x = 1", "on disk: commit"] {
-        assert!(figure.contains(text), "{text}");
+        assert!(labels.contains(text), "{text}");
     }
 }

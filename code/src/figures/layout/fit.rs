@@ -11,39 +11,56 @@ use crate::story::{End, Flight, Story};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// Greatest width of a picture whose text is legible on a phone, where `runs.css` enlarges it.
-pub(crate) const PHONE: i32 = 650;
+/// Greatest width of a picture whose letters have 10 pixels on a phone, where `runs.css` enlarges them.
+pub(crate) const PHONE: i32 = 590;
+/// Greatest width of a picture that has its caption beside it on a laptop.
+pub(crate) const BESIDE_CAPTION: i32 = 650;
 /// Greatest width of a picture that a laptop shows at its full size.
 const LAPTOP: i32 = 880;
 /// Length of an arrow that remains visible beside its label.
 const BARE: i32 = 30;
 /// Greatest number of events for which several layouts are tried.
 const MOST: usize = 400;
+/// Number of distances between the columns that are tried for one width.
+const TRIES: usize = 5;
+/// Height in pixels that is as bad as one label that covers an arrow.
+const CROSSING: i32 = 240;
 
 /// Returns a layout that is narrow enough for a phone, or else for a laptop, or else the usual one.
 pub(crate) fn fitted(story: &Story, style: &Style) -> Layout {
     let usual = Layout::of_story(story, style);
     let moments = moments(story, style);
-    let limits = [PHONE, LAPTOP].into_iter();
+    let limits = [PHONE, BESIDE_CAPTION, LAPTOP].into_iter();
     let mut limits = limits.filter(|&widest| widest < usual.width && moments.len() <= MOST);
     limits.find_map(|widest| within(story, style, &moments, widest)).unwrap_or(usual)
 }
 
 /// Returns the best layout of at most this width. Faint arrows lose their labels only if nothing else helps.
 fn within(story: &Story, style: &Style, moments: &[Moment], widest: i32) -> Option<Layout> {
-    let best = |labels_quiet: bool| {
+    let best = |labels_quiet: bool, sends_below_labels: bool| {
         let mut last = 0;
-        let frames = (6..=24)
-            .rev()
-            .map(|tens| narrowed(Frame::of(story, style, moments), 10 * tens, labels_quiet));
+        let frame = || {
+            let mut frame = Frame::of(story, style, moments);
+            frame.sends_below_labels = sends_below_labels;
+            frame
+        };
+        let frames = (6..=24).rev().map(|tens| narrowed(frame(), 10 * tens, labels_quiet));
         let frames = frames
             .filter(|it| it.width <= widest && std::mem::replace(&mut last, it.width) != it.width);
-        let layouts = frames.take(3).map(|frame| Layout::within(frame, moments, widest));
+        let layouts = frames.take(TRIES).map(|frame| Layout::within(frame, moments, widest));
         let whole = layouts.filter(|layout| layout.left_out == 0 && layout.width <= widest);
-        // A label that covers an arrow is as bad as 60 pixels of height.
-        whole.min_by_key(|layout| layout.height + 60 * layout.crossed as i32)
+        whole.min_by_key(cost)
     };
-    best(true).or_else(|| best(false))
+    [true, false].into_iter().find_map(|labels_quiet| {
+        let compact = best(labels_quiet, false)?;
+        // A packet that leaves beside a label of several lines may run through the lower ones.
+        let apart = (compact.crossed > 0).then(|| best(labels_quiet, true)).flatten();
+        [compact].into_iter().chain(apart).min_by_key(cost)
+    })
+}
+
+fn cost(layout: &Layout) -> i32 {
+    layout.height + CROSSING * layout.crossed as i32
 }
 
 /// Breaks the labels so that they fit between columns that are `gap` apart.

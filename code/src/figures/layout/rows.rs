@@ -7,7 +7,7 @@ use super::super::Style;
 use super::super::story::{End, Story, Times};
 use super::COLUMNS;
 use super::measure::LINE;
-use contract::node::{NodeId, Time};
+use contract::node::{MILLIS, NodeId, Time};
 use simulator::trace::{Loss, What};
 use std::collections::BTreeMap;
 
@@ -150,6 +150,11 @@ pub(super) fn rows(
             }
             rows.folds.extend(fold.map(|&record| (lowest + step / 2, record)));
             base = lowest + step;
+            // The axis has room for a time only below all earlier records.
+            let shortly = moment.at..=moment.at.saturating_add(MILLIS / 1000);
+            if story.named_times.range(shortly).next().is_some() {
+                base = base.max(rows.bottom + LINE);
+            }
         }
         last = Some(moment.at);
         let mut y = base.max(free.get(&moment.node).copied().unwrap_or(TOP));

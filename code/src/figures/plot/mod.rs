@@ -111,6 +111,8 @@ const WIDTH: i32 = 420;
 const HEIGHT: i32 = 250;
 const TOP: i32 = 54;
 const BOTTOM: i32 = 54;
+/// Width of the circle before the name of a line of dots, with the space after it.
+const SYMBOL: i32 = 14;
 
 /// Maps values to positions in the picture.
 #[derive(Debug)]
@@ -182,7 +184,8 @@ impl Plot {
             Scale::over(all().map(|point| point.1).chain(ends(ys)), (TOP + HEIGHT, TOP), 5, true);
         let numbers = up.ticks.iter().map(|&tick| text_width(&self.y.number(tick)));
         let left = 18 + numbers.max().unwrap_or(0);
-        let names = self.lines.iter().map(|line| text_width(&line.name)).max().unwrap_or(0);
+        let names = self.lines.iter().map(|line| line.indent() + text_width(&line.name));
+        let names = names.max().unwrap_or(0);
         let right = left + (PHONE - left - names - 22).clamp(WIDTH * 2 / 3, WIDTH);
         let along =
             Scale::over(all().map(|point| point.0).chain(ends(xs)), (left, right), 6, false);
@@ -284,17 +287,24 @@ impl Plot {
 }
 
 impl Line {
+    /// Returns the room for a symbol before the name. A line needs none, because it leads to its name.
+    fn indent(&self) -> i32 {
+        if self.dots { SYMBOL } else { 0 }
+    }
+
     /// Draws the line in the style for its number, with its name at the height `end`.
     fn drawn(&self, place: usize, along: &Scale, up: &Scale, end: i64) -> String {
         let at = |(x, y): &(i64, i64)| (px(along.place(*x)), px(up.place(*y)));
         let points = self.points.iter().map(at);
         let shape: String = if self.dots {
-            points.map(|(x, y)| format!("<circle cx=\"{x}\" cy=\"{y}\" r=\"3.5\"/>\n")).collect()
+            let symbol = ((along.to + SYMBOL - 2).to_string(), px(end));
+            let circles = points.chain([symbol]);
+            circles.map(|(x, y)| format!("<circle cx=\"{x}\" cy=\"{y}\" r=\"3.5\"/>\n")).collect()
         } else {
             let places: Vec<_> = points.map(|(x, y)| format!("{x} {y}")).collect();
             format!("<path d=\"M{}\"/>\n", places.join("L"))
         };
-        let (x, y, name) = (along.to + 8, px(end + 40), escape(&self.name));
+        let (x, y, name) = (along.to + 8 + self.indent(), px(end + 40), escape(&self.name));
         format!(
             "<g class=\"plot-line plot-{}\">\n{shape}\
              <text class=\"run-start\" x=\"{x}\" y=\"{y}\">{name}</text>\n</g>\n",

@@ -1,10 +1,10 @@
 //! Selects the part to draw of a run that breaks a guarantee.
 
+use super::evidence::{Evidence, role};
 use distsys::draw::Style;
 use distsys::draw::layout::Layout;
 use distsys::draw::logs::Log;
 use distsys::facts::{self, Fact, FactValue};
-use distsys::node::NodeId;
 use distsys::scenarios::Report;
 use distsys::sim::trace::{Loss, Record};
 use distsys::sim::{Text, Trace, What};
@@ -14,35 +14,36 @@ use std::mem;
 
 /// Maximum number of records in a short run.
 const SHORT: usize = 150;
+/// Maximum number of records in the beginning of a run, most of which belong to layers that are not drawn.
+const LONG: usize = 400;
 /// Maximum height of a figure that fits on a screen, in pixels.
 const SCREEN: i32 = 860;
 /// Maximum height of a figure that a reader can follow, in pixels.
 const HIGHEST: i32 = 1500;
+/// Number of records that are shown after the evidence, in a run that then repeats itself.
+const AFTERWARDS: usize = 40;
 
 /// Part of a run that fits into a figure.
-pub(crate) struct Excerpt {
-    pub(crate) trace: Trace<Text>,
-    /// Records that show the violation.
-    pub(crate) conflict: BTreeSet<usize>,
+pub(super) struct Excerpt {
+    /// The part, which has all of the run's evidence.
+    pub(super) shown: Evidence,
     /// End of the caption that names the omissions; empty if there are none.
-    pub(crate) left_out: &'static str,
+    pub(super) left_out: &'static str,
 }
 
 impl Excerpt {
     /// Returns the part to draw of a run that breaks the guarantee named `broken`.
-    pub(crate) fn of(report: &Report, broken: &str, style: &Style) -> Excerpt {
+    pub(super) fn of(report: &Report, broken: &str, style: &Style) -> Excerpt {
         let violation = report.breaks(broken).expect("it breaks the guarantee");
         let mut guarantees = report.verdicts.iter().map(|(guarantee, _)| guarantee);
         let endless = guarantees.any(|it| it.name == broken && it.kind == Kind::Liveness);
-        let mut conflict: BTreeSet<_> = violation.records.iter().map(|&it| it as usize).collect();
-        conflict.extend(outcome(&report.trace, &conflict).filter(|_| !endless));
-        let whole =
-            Excerpt { trace: report.trace.clone(), conflict, left_out: "" }.with_few_facts();
-        let is_short = whole.trace.records.len() <= SHORT;
-        if endless && !is_short && report.trace.records.iter().any(tells_role) {
+        let shown = Evidence::of(&report.trace, violation, endless);
+        let whole = Excerpt { shown, left_out: "" }.with_few_facts();
+        let is_short = whole.shown.trace.records.len() <= SHORT;
+        if endless && !is_short && report.trace.records.iter().any(|it| role(it).is_some()) {
             whole.as_drawn(style).routine(style)
-        } else if endless || whole.conflict.is_empty() {
-            whole.beginning(endless, style)
+        } else if endless && (is_short || whole.fits(whole.least_length(), HIGHEST, style)) {
+            whole.beginning(style)
         } else if is_short && whole.height(style) <= HIGHEST {
             whole
         } else {
@@ -50,36 +51,34 @@ impl Excerpt {
         }
     }
 
-    /// If the violation is that nodes differ in the end, marks the last indication of each node that it names.
-    pub(crate) fn mark_final_states(&mut self, explanation: &str) {
-        if self.conflict.is_empty() && explanation.starts_with("in the end") {
-            let nodes = NodeId::all(self.trace.nodes);
-            let named = nodes.filter(|node| explanation.contains(&format!("node {node} ")));
-            let last = |node| {
-                let tells =
-                    |it: &Record<Text>| it.node == node && matches!(it.what, What::Deliver { .. });
-                self.trace.records.iter().rposition(tells)
-            };
-            self.conflict = named.filter_map(last).collect();
-        }
+    /// Returns the number of records up to the last one of the evidence.
+    fn least_length(&self) -> usize {
+        self.shown.records().last().map_or(0, |last| last + 1)
     }
 
     fn height(&self, style: &Style) -> i32 {
-        Layout::of(&self.trace, style).height
+        Layout::of(&self.shown.trace, style).height
     }
 
-    /// If facts show the violation, returns the part without all other facts, and shortens these.
+    /// Returns whether a figure of this height has room for this many of the first records.
+    fn fits(&self, length: usize, height: i32, style: &Style) -> bool {
+        length <= LONG && self.only((0..length).collect(), "").height(style) <= height
+    }
+
+    /// If facts are among the evidence, returns the part without all other facts, and shortens these.
     fn with_few_facts(self) -> Excerpt {
-        let is_fact = |index: usize| matches!(self.trace.records[index].what, What::Facts { .. });
-        if !self.conflict.iter().any(|&index| is_fact(index)) {
+        let (records, evidence) = (&self.shown.trace.records, self.shown.records());
+        let is_fact = |index: usize| matches!(records[index].what, What::Facts { .. });
+        if !evidence.iter().any(|&index| is_fact(index)) {
             return self;
         }
-        let all = 0..self.trace.records.len();
-        let few = all.filter(|&index| !is_fact(index) || self.conflict.contains(&index));
-        let mut part = self.only(&few.collect(), self.left_out);
-        for record in &mut part.trace.records {
+        let few = (0..records.len()).filter(|&index| !is_fact(index));
+        let mut part = self.only(few.collect(), self.left_out);
+        let Evidence { trace, marked, .. } = &mut part.shown;
+        for (index, record) in trace.records.iter_mut().enumerate() {
             if let What::Facts { facts } = &mut record.what {
-                *facts = of_log(facts).map_or_else(|| mem::take(facts), |fact| vec![fact]);
+                let summary = if marked.contains(&index) { of_log(facts) } else { of_role(facts) };
+                *facts = summary.map_or_else(|| mem::take(facts), |fact| vec![fact]);
             }
         }
         part
@@ -87,7 +86,8 @@ impl Excerpt {
 
     /// Returns the part without records that are not drawn, and without most packets that never arrive.
     fn as_drawn(&self, style: &Style) -> Excerpt {
-        let is_drawn = |&index: &usize| match self.trace.records[index].what {
+        let records = &self.shown.trace.records;
+        let is_drawn = |&index: &usize| match records[index].what {
             What::Start
             | What::SetTimer { .. }
             | What::CancelTimer { .. }
@@ -97,56 +97,51 @@ impl Excerpt {
             What::Timeout { .. } => style.show.timers,
             What::Store { .. } => style.show.stores,
             What::Choose { .. } => style.show.choices,
-            What::Facts { .. } => style.show.facts || self.conflict.contains(&index),
+            What::Facts { .. } => style.show.facts,
             _ => true,
         };
-        let drawn = (0..self.trace.records.len()).filter(is_drawn).collect();
-        self.only(&self.with_whole_ways(drawn), self.left_out)
+        let drawn = (0..records.len()).filter(is_drawn).collect();
+        self.only(self.with_whole_ways(drawn), self.left_out)
     }
 
-    /// Returns the beginning of a run that repeats itself.
-    ///
-    /// If a liveness property is broken (`endless`) and only the same timers fire in the end, a
-    /// screenful of them is enough.
-    fn beginning(mut self, endless: bool, style: &Style) -> Excerpt {
-        let records = &mut self.trace.records;
-        let all = records.len();
-        if all > SHORT {
-            records.truncate(40);
+    /// Returns the beginning of a run that breaks a liveness property, and then repeats itself. If only the same timers fire
+    /// in the end, a screenful of them is enough.
+    fn beginning(self, style: &Style) -> Excerpt {
+        let all = self.shown.trace.records.len();
+        let least = self.least_length();
+        let mut length = if all > SHORT { all.min(least + AFTERWARDS) } else { all };
+        // What the other nodes go on to deliver shows best what one of them lacks.
+        let last_news = self.shown.trace.records.iter().rposition(is_news).unwrap_or(0);
+        if last_news >= length && self.fits(last_news + 1, HIGHEST, style) {
+            length = last_news + 1;
         }
-        let news = records.iter().rposition(is_news).map_or(0, |last| last + 1);
+        let records = &self.shown.trace.records[..length];
+        let news = records.iter().rposition(is_news).map_or(0, |last| last + 1).max(least);
         let timer = |record: &Record<Text>| match &record.what {
             What::Timeout { timer, .. } => Some((record.node, timer.clone())),
             _ => None,
         };
         let timers: Vec<_> = records[news..].iter().filter_map(timer).collect();
         let often = |one| timers.iter().filter(|other| *other == one).count() > 2;
-        if endless && timers.iter().any(often) {
-            let first = |end| self.only(&(0..end).collect(), "");
-            let fits = |end: &usize| first(*end).height(style) <= SCREEN;
-            if let Some(end) = (news..=self.trace.records.len()).rev().find(fits) {
-                self.trace.records.truncate(end);
-            }
+        if timers.iter().any(often) {
+            let fits = |&end: &usize| self.fits(end, SCREEN, style);
+            length = (news..=length).rev().find(fits).unwrap_or(length);
         }
-        if self.trace.records.len() < all {
-            self.left_out = " Later events are not shown.";
-        }
-        self.conflict.retain(|&index| index < self.trace.records.len());
-        self
+        let left_out = if length < all { " Later events are not shown." } else { "" };
+        self.only((0..length).collect(), left_out)
     }
 
-    /// Returns a stretch of the events that repeat in a run that breaks a liveness property. It
-    /// starts at the last change of the facts, or else it is the end of the run.
+    /// Returns a stretch of the events that repeat in a run that breaks a liveness property. It starts at the last marked
+    /// facts, or else it is the end of the run.
     fn routine(&self, style: &Style) -> Excerpt {
-        let all = self.trace.records.len();
-        let is_fact = |&index: &usize| matches!(self.trace.records[index].what, What::Facts { .. });
-        let first = self.conflict.last().copied().filter(is_fact);
-        let mut room = all.min(100);
+        let records = &self.shown.trace.records;
+        let is_fact = |&index: &usize| matches!(records[index].what, What::Facts { .. });
+        let first = self.shown.marked.last().copied().filter(is_fact);
+        let mut room = records.len().min(100);
         loop {
-            let first = first.unwrap_or(all).min(all - room);
-            let part = (first..first + room).chain(self.conflict.iter().copied());
-            let part = self.with_whole_ways(part.collect());
-            let part = self.only(&part, " Only part of the run is shown.");
+            let first = first.unwrap_or(records.len()).min(records.len() - room);
+            let part = self.with_whole_ways((first..first + room).collect());
+            let part = self.only(part, " Only part of the run is shown.");
             if room < 20 || part.height(style) <= SCREEN {
                 return part;
             }
@@ -156,17 +151,17 @@ impl Excerpt {
 
     /// Returns the events that led to the violation, as far back as there is room.
     fn ending(self, style: &Style) -> Excerpt {
-        let mut past = self.conflict.clone();
-        past.extend(self.conflict.iter().flat_map(|&record| self.trace.past(record)));
-        let last = self.conflict.last().copied().unwrap_or(0);
-        let faults = (0..last).filter(|&index| is_fault(&self.trace.records[index]));
-        let faults: BTreeSet<_> = faults.collect();
+        let Evidence { trace, marked, .. } = &self.shown;
+        let mut past = marked.clone();
+        past.extend(marked.iter().flat_map(|&record| trace.past(record)));
+        let last = marked.last().copied().unwrap_or(0);
+        let faults: BTreeSet<_> = (0..last).filter(|&it| is_fault(&trace.records[it])).collect();
         let mut room = 160;
         loop {
             let first = past.iter().rev().nth(room).copied().unwrap_or(0);
-            let late = past.range(first..).chain(faults.range(first..)).chain(&self.conflict);
+            let late = past.range(first..).chain(faults.range(first..));
             let late = self.with_whole_ways(late.copied().collect());
-            let part = self.only(&late, " Only the events that led to the violation are shown.");
+            let part = self.only(late, " Only the events that led to the violation are shown.");
             if room < 20 || part.height(style) <= HIGHEST {
                 return part;
             }
@@ -177,21 +172,21 @@ impl Excerpt {
     /// Returns these records without packets that are sent or received outside them. A packet that a cut has stopped
     /// is shown if it left together with one that is shown, or is the first that a visible cut stops.
     fn with_whole_ways(&self, mut records: BTreeSet<usize>) -> BTreeSet<usize> {
+        let all = &self.shown.trace.records;
         let (mut sent, mut received) = (BTreeSet::new(), BTreeSet::new());
         for &index in &records {
-            match self.trace.records[index].what {
+            match all[index].what {
                 What::Send { id, .. } => sent.insert(id),
                 What::Receive { id, .. } => received.insert(id),
                 _ => false,
             };
         }
-        records.retain(|&index| match &self.trace.records[index].what {
+        records.retain(|&index| match &all[index].what {
             What::Send { id, .. } => received.contains(id),
             What::Receive { id, .. } => sent.contains(id),
             What::Lose { .. } => false,
             _ => true,
         });
-        let all = &self.trace.records;
         let sends =
             records.iter().map(|&it| &all[it]).filter(|it| matches!(it.what, What::Send { .. }));
         let fans: BTreeSet<_> = sends.map(|it| (it.node, it.at)).collect();
@@ -212,38 +207,28 @@ impl Excerpt {
         records
     }
 
-    /// Returns the part with these records only.
-    fn only(&self, records: &BTreeSet<usize>, left_out: &'static str) -> Excerpt {
+    /// Returns the part with only these records and the evidence, which no part may lose.
+    fn only(&self, mut records: BTreeSet<usize>, left_out: &'static str) -> Excerpt {
+        let Evidence { trace, marked, timed } = &self.shown;
+        for index in self.shown.records() {
+            records.insert(index);
+            // An arrival is drawn as the end of an arrow.
+            if let Record { what: What::Receive { .. }, cause: Some(sent), .. } =
+                trace.records[index]
+            {
+                records.insert(sent as usize);
+            }
+        }
         let places: BTreeMap<usize, usize> = records.iter().copied().zip(0..).collect();
         let record = |&index: &usize| {
-            let record = self.trace.records[index].clone();
+            let record = trace.records[index].clone();
             let cause = record.cause.and_then(|cause| places.get(&(cause as usize)));
             Record { cause: cause.map(|&place| place as u64), ..record }
         };
-        Excerpt {
-            trace: Trace { records: records.iter().map(record).collect(), ..self.trace },
-            conflict: self.conflict.iter().filter_map(|index| places.get(index).copied()).collect(),
-            left_out,
-        }
+        let moved = |indexes: &BTreeSet<usize>| indexes.iter().map(|index| places[index]).collect();
+        let trace = Trace { records: records.iter().map(record).collect(), ..*trace };
+        Excerpt { shown: Evidence { trace, marked: moved(marked), timed: moved(timed) }, left_out }
     }
-}
-
-/// Returns whether the record shows a node's role. In runs with roles, the beginning says little,
-/// because a leader must be elected first.
-fn tells_role(record: &Record<Text>) -> bool {
-    matches!(&record.what, What::Facts { facts } if facts.iter().any(|fact| fact.name == facts::ROLE))
-}
-
-/// If the violation consists of requests only, returns the first delivery of the last request's
-/// message.
-fn outcome(trace: &Trace<Text>, conflict: &BTreeSet<usize>) -> Option<usize> {
-    let asked = conflict.iter().map(|&index| match &trace.records[index].what {
-        What::Request { request, .. } => request.split('"').nth(1),
-        _ => None,
-    });
-    let word = format!("\"{}\"", asked.collect::<Option<Vec<_>>>()?.last()?);
-    let tells = |what: &What<Text>| matches!(what, What::Deliver { indication } if indication.contains(&word));
-    trace.records.iter().position(|record| tells(&record.what))
 }
 
 fn is_fault(record: &Record<Text>) -> bool {
@@ -273,6 +258,13 @@ fn is_news(record: &Record<Text>) -> bool {
             | What::Choose { .. }
             | What::Facts { .. }
     )
+}
+
+/// Summarizes the facts of a node with a role: `follower in term 4`.
+fn of_role(facts: &[Fact]) -> Option<Fact> {
+    let value = |name| facts.iter().find(|fact| fact.name == name).map(|fact| &fact.value);
+    let FactValue::Text(role) = value(facts::ROLE)? else { return None };
+    Some(Fact { name: format!("{role} in term").into(), value: value(facts::TERM)?.clone() })
 }
 
 /// Summarizes the facts of a node with a log: `leader of term 4, log a1/1 b1/3, 1 committed`.

@@ -4,8 +4,10 @@
 //! `golden/zoo-MUTANT.html`. The pages take the texts of all riddles from `golden/zoo-riddles.jsonl`.
 
 mod clearer;
+mod evidence;
 mod excerpt;
 mod marks;
+mod showing;
 mod stories;
 mod topics;
 
@@ -117,11 +119,11 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
     };
     let mut style = style(original, &part);
     if let Some((_, from)) = CROPPED.iter().find(|it| it.0 == mutant.name) {
-        style.only = &golden::during(&part.trace, &(*from..=u64::MAX)) | &style.marked;
+        style.only = &golden::during(&part.shown.trace, &(*from..=u64::MAX)) | &style.marked;
         part.left_out = " Earlier events are not shown.";
     }
     if let Some((_, end)) = ENDED.iter().find(|it| it.0 == mutant.name) {
-        part.trace.records.retain(|record| record.at / MILLIS <= *end);
+        part.shown.trace.records.retain(|record| record.at / MILLIS <= *end);
         part.left_out = " Later events are not shown.";
     }
     match mutant.name {
@@ -136,11 +138,11 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
     let (story, annotations) = if ABOUT_TIME.contains(&mutant.name) {
         (story, Annotations::new().with_axis())
     } else {
-        (without_time(&story), marks::of(mutant.name, &part.trace, &mut style))
+        (without_time(&story), marks::of(mutant.name, &part.shown.trace, &mut style))
     };
     style.marked = wrong_results(&part, &style.marked);
     let caption = format!("{}. {story}{}", capitalised(mutant.bug), part.left_out);
-    annotations.figure(id, &caption, &part.trace, &style)
+    annotations.figure(id, &caption, &part.shown.trace, &style)
 }
 
 /// The mutants whose figures need the axis of milliseconds.
@@ -167,7 +169,7 @@ fn without_time(sentence: &str) -> String {
 /// Returns the records to draw in red. A request is not wrong in itself, so it is marked only if nothing else can be: if it has
 /// been answered at once, its result takes its place.
 fn wrong_results(part: &Excerpt, marked: &BTreeSet<usize>) -> BTreeSet<usize> {
-    let records = &part.trace.records;
+    let records = &part.shown.trace.records;
     let is_request = |index: &usize| {
         records.get(*index).is_some_and(|record| matches!(record.what, What::Request { .. }))
     };
@@ -189,9 +191,9 @@ fn wrong_results(part: &Excerpt, marked: &BTreeSet<usize>) -> BTreeSet<usize> {
 
 /// Lets a traitor send its forgeries itself, where the simulator replaces its honest packets.
 fn send_as_forged(part: &mut Excerpt) {
-    for record in part.trace.records.clone() {
+    for record in part.shown.trace.records.clone() {
         let What::Forge { id, packet, .. } = record.what else { continue };
-        let mut all = part.trace.records.iter_mut().map(|it| &mut it.what);
+        let mut all = part.shown.trace.records.iter_mut().map(|it| &mut it.what);
         if let Some(send) = all.find(|it| matches!(it, What::Send { id: sent, .. } if *sent == id))
         {
             *send = What::Send { id, packet };
@@ -202,7 +204,7 @@ fn send_as_forged(part: &mut Excerpt) {
 /// Returns the records of the generals' run without its timers, and without the reports to other generals than B.
 fn heard_by_b(part: &Excerpt) -> BTreeSet<usize> {
     let (commander, b) = (NodeId(0), NodeId(1));
-    let is_shown = |&index: &usize| match &part.trace.records[index].what {
+    let is_shown = |&index: &usize| match &part.shown.trace.records[index].what {
         What::Send { id, .. } | What::Receive { id, .. } | What::Lose { id, .. } => {
             id.from == commander || id.to == b
         }
@@ -210,14 +212,13 @@ fn heard_by_b(part: &Excerpt) -> BTreeSet<usize> {
         What::Forge { .. } | What::Timeout { .. } => false,
         _ => true,
     };
-    (0..part.trace.records.len()).filter(is_shown).collect()
+    (0..part.shown.trace.records.len()).filter(is_shown).collect()
 }
 
 /// Returns the part of a run that shows how it breaks a guarantee, and says so in words.
 fn violation(report: &Report, broken: &str, style: &Style) -> (Excerpt, String) {
-    let mut part = Excerpt::of(report, broken, style);
+    let part = Excerpt::of(report, broken, style);
     let explanation = &report.breaks(broken).expect("it breaks the guarantee").explanation;
-    part.mark_final_states(explanation);
     (part, style.as_drawn(&distsys::draw::explanation::in_words(explanation)))
 }
 
@@ -225,16 +226,24 @@ fn violation(report: &Report, broken: &str, style: &Style) -> (Excerpt, String) 
 fn picture(riddle: &Riddle, original: &Scenario, part: &Excerpt) -> String {
     let Riddle { scenario, guarantee, outcome, .. } = riddle;
     let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {outcome}");
-    boxed::file(&part.trace, &Style { title, ..style(original, part) }, WIDTHS)
+    // A message may be delivered in the part of the run that is left out.
+    let goes_on = !part.left_out.is_empty();
+    let style = Style { title, goes_on, ..style(original, part) };
+    boxed::file(&part.shown.trace, &style, part.shown.times(), WIDTHS)
 }
 
-/// Returns the style of the scenario's runs, with the violation marked, and room for the facts that this run keeps.
+/// Returns the style of the scenario's runs, with the violation marked, and with every kind of record that its evidence has.
 fn style(original: &Scenario, part: &Excerpt) -> Style {
-    let mut style = Style { marked: part.conflict.clone(), ..original.style.clone() };
-    let is_fact = |&index: &usize| matches!(part.trace.records[index].what, What::Facts { .. });
-    if part.conflict.iter().any(is_fact) {
-        style.show.facts = true;
-        style.width = style.width.max(60);
+    let mut style = Style { marked: part.shown.marked.clone(), ..original.style.clone() };
+    for index in part.shown.records() {
+        match part.shown.trace.records[index].what {
+            What::Facts { .. } => {
+                style.show.facts = true;
+                style.width = style.width.max(60);
+            }
+            What::Timeout { .. } => style.show.timers = true,
+            _ => {}
+        }
     }
     style
 }

@@ -1,7 +1,7 @@
 //! Exercise 18.
 
 use distsys::draw::Style;
-use distsys::draw::annotations::Annotations;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::story::Flight;
 use distsys::lectures::raft::puzzle;
 use distsys::lectures::raft::shown::{only, roles};
@@ -33,13 +33,13 @@ fn recorded_the_logs_of_exercise_18_are_reached() {
     let caption = "This execution leads to the three logs. A cross marks a lost packet. Heartbeats and \
                    acknowledgements are not drawn.";
     let omit = |flight: &Flight| flight.id.from == flight.id.to || (style().quiet)(flight.packet);
-    golden::check_figure(
-        "ex18-past",
-        caption,
-        &roles(past.trace().text()),
-        &Style { omit, goes_on: true, ..style() },
-        &Annotations::new(),
-    );
+    let trace = roles(past.trace().text());
+    // B's requests for votes would run through a second line.
+    let stands = Events::of(&trace).at(B).during(1050..=1050);
+    let stands = stands.matching(|record| matches!(record.what, What::Facts { .. }));
+    let annotations = Annotations::new().label(&stands, "term 2");
+    let style = Style { omit, goes_on: true, ..style() };
+    golden::check_figure("ex18-past", caption, &trace, &style, &annotations);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! R6.1 and R6.2, and an election that never ends.
 
 use distsys::draw::Style;
-use distsys::draw::annotations::Annotations;
+use distsys::draw::annotations::{Annotations, Events};
 use distsys::draw::story::Flight;
 use distsys::layer::MILLIS;
 use distsys::lectures::CourseRun;
@@ -71,5 +71,9 @@ fn recorded_two_rounds_of_the_adversary_look_alike() {
     let omit =
         |flight: &Flight| flight.id.from == flight.id.to || flight.packet.contains("VoteResponse");
     let style = Style { omit, ..in_words() };
-    golden::check_figure("flp", caption, &trace, &style, &Annotations::new());
+    // The arrows that pass B leave room only for a short label.
+    let of_b =
+        Events::of(&trace).at(B).matching(|record| matches!(record.what, What::Facts { .. }));
+    let annotations = Annotations::new().label(&of_b.last(), "term 2");
+    golden::check_figure("flp", caption, &trace, &style, &annotations);
 }

@@ -14,7 +14,7 @@ use contract::node::NodeId;
 use simulator::trace::What;
 use std::collections::BTreeMap;
 
-/// The width for each node below which a picture has no times at its left edge.
+/// The width for each node below which a picture has no times at its left edge, unless a text names one.
 const WITH_TIMES: i32 = 88;
 /// The least and the greatest distance between two lifelines in a box with room to spare.
 const GAP: (i32, i32) = (170, 280);
@@ -66,7 +66,8 @@ impl<'a> Plan<'a> {
         frame.sends_below_labels = true;
         let nodes = frame.nodes().max(1).cast_signed();
         let gutter = times::width(&frame, moments);
-        frame.gutter = if (space.width - gutter) / nodes >= WITH_TIMES { gutter } else { 0 };
+        let has_room = (space.width - gutter) / nodes >= WITH_TIMES;
+        frame.gutter = if has_room || !story.named_times.is_empty() { gutter } else { 0 };
         let names = names(&frame, (space.width - frame.gutter) / nodes);
         let (beside, on_arrow) = (BTreeMap::new(), BTreeMap::new());
         let mut plan = Plan { frame, space, letters, names, beside, on_arrow };
@@ -135,9 +136,8 @@ impl<'a> Plan<'a> {
         let is_its_side = self.frame.side(node) == side;
         let own =
             side_texts.iter().filter(|it| is_its_side && story.trace.records[*it.0].node == node);
-        let needs = own.map(|(&index, (text, look))| {
-            let (letters, distance) = self.setting(index, *look);
-            letters.width(&wordings::of_event(text)[0]) + distance + 2 * EDGE
+        let needs = own.clone().map(|(&index, (text, look))| {
+            self.room_for(index, *look, &wordings::of_event(text)[0])
         });
         let loops =
             story.flights.iter().filter(|it| is_its_side && it.id.from == node && it.id.to == node);
@@ -148,7 +148,19 @@ impl<'a> Plan<'a> {
         let loop_label = loop_labels.max();
         let half_name = self.names.get(node.0 as usize).map_or(0, |it| name_width(it) / 2 + EDGE);
         let least = half_name.max(if loop_label.is_some() { MARGIN.1 } else { MARGIN.0 });
+        // The margin grows by up to a half for the longest word of a marked label, which must not be left out.
+        let marked = own.filter(|(index, _)| self.frame.style.marked.contains(index));
+        let words = marked.flat_map(|(&index, (text, look))| {
+            text.split_whitespace().map(move |word| self.room_for(index, *look, word))
+        });
+        let most = words.fold(most, i32::max).min(most * 3 / 2);
         needs.chain(loop_label).max().unwrap_or(0).min(most).max(least)
+    }
+
+    /// Returns the width that a text takes beside the lifeline of this record.
+    fn room_for(&self, index: usize, look: Look, text: &str) -> i32 {
+        let (letters, distance) = self.setting(index, look);
+        letters.width(text) + distance + 2 * EDGE
     }
 
     fn word_events(&mut self, margins: Margins) {

@@ -13,6 +13,8 @@ const MINUTE: Time = 60 * SECOND;
 const HOUR: Time = 60 * MINUTE;
 /// The time from which milliseconds have too many digits. `labReadableTimes` in `dom.js` does the same for sentences.
 const LONG: Time = 100 * SECOND;
+/// The greatest distance in pixels from a time down to a marked event that happens then.
+const NEAR: i32 = 4 * LINE;
 
 /// Returns the space that the times need.
 pub(super) fn width(frame: &Frame, moments: &[Moment]) -> i32 {
@@ -36,11 +38,21 @@ pub(super) fn place(placer: &mut Placer, moments: &[Moment]) {
         put("ms".to_string(), Look::Time, 22);
     }
     let (mut last, mut free) = (None, 0);
-    for (at, y) in rows.ticks(moments, frame.times) {
+    let mut ticks = rows.ticks(moments, frame.times);
+    for &(at, y) in &ticks {
         let text = instant(frame, at, last);
         let below = y + overhang(&text) + LINE - 2;
         if y >= free && put(text, Look::Time, y) {
             (last, free) = (Some(at), below);
+        }
+    }
+    // Many events can happen at one time, so a marked one repeats its time if that stands far above it.
+    for (index, &y) in rows.y.iter().filter(|(index, _)| frame.style.marked.contains(index)) {
+        let at = frame.story.trace.records[*index].at;
+        let is_near = |&(time, tick): &(Time, i32)| time == at && y - tick <= NEAR;
+        if frame.story.named_times.contains(&at) && !ticks.iter().any(is_near) {
+            put(instant(frame, at, None), Look::Time, y);
+            ticks.push((at, y));
         }
     }
     for &(y, span) in &rows.breaks {

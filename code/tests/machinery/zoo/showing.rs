@@ -1,0 +1,120 @@
+//! Every picture of the zoo shows its failure. This reads only the stored files, and shares no code with what draws them.
+
+use serde_json::Value;
+use std::fs;
+use tests::golden;
+
+/// The greatest distance in pixels between a ring and the time that belongs to it. An event's effects stand below it.
+const NEAR: f64 = 70.0;
+
+/// Returns the texts of a picture that have this class, each with its height.
+fn texts<'a>(svg: &'a str, class: &str) -> Vec<(f64, &'a str)> {
+    let elements = svg.lines().filter_map(|line| line.strip_prefix("<text ")?.split_once('>'));
+    let chosen = elements.filter(|(attributes, _)| attributes.contains(class));
+    let read = |(attributes, rest): (&str, &'a str)| {
+        (number(attributes, " y").unwrap_or_default(), rest.trim_end_matches("</text>"))
+    };
+    chosen.map(read).collect()
+}
+
+fn number(attributes: &str, name: &str) -> Option<f64> {
+    let (_, rest) = attributes.split_once(&format!("{name}=\""))?;
+    rest.split_once('"')?.0.parse().ok()
+}
+
+/// Returns the times on the axis in milliseconds, each with its height. A late one has its minutes on a line above it.
+fn ticks(svg: &str) -> Vec<(f64, f64)> {
+    let (mut ticks, mut minutes) = (Vec::new(), 0.0);
+    for (y, text) in texts(svg, "run-time") {
+        match text.split(' ').collect::<Vec<_>>()[..] {
+            [count, _] | [count] if count.starts_with('+') => {}
+            [count, "min"] => minutes = count.parse().unwrap(),
+            [count, "s"] => {
+                ticks.push((y, 1000.0 * (60.0 * minutes + count.parse::<f64>().unwrap())));
+            }
+            [count] => ticks.extend(count.parse().ok().map(|millis| (y, millis))),
+            _ => {}
+        }
+    }
+    ticks
+}
+
+/// Returns what a layout fails to show of the outcome that stands above it.
+fn faults(svg: &str, outcome: &str) -> Vec<String> {
+    let mut faults = Vec::new();
+    let rings = svg.lines().filter(|line| line.contains("class=\"run-violation\""));
+    let rings: Vec<f64> = rings.filter_map(|line| number(line, "cy")).collect();
+    if rings.is_empty() {
+        faults.push("no event has a ring".to_owned());
+    }
+    // The words of a fault are red too.
+    let is_fault = |text: &str| text.ends_with("cut") || text.ends_with("cut off");
+    if texts(svg, "run-fault").iter().all(|(_, text)| is_fault(text)) {
+        faults.push("no words are red".to_owned());
+    }
+    let moments = outcome.split("at ").skip(1).filter_map(|rest| rest.split_once(" ms"));
+    let moments: Vec<f64> = moments.filter_map(|(millis, _)| millis.parse().ok()).collect();
+    let mut heights = Vec::new();
+    for time in moments {
+        let own = ticks(svg).into_iter().filter(|(_, tick)| (tick - time).abs() <= 0.5);
+        let own: Vec<f64> = own.map(|(y, _)| y).collect();
+        if own.is_empty() {
+            faults.push(format!("the axis lacks {time} ms"));
+        }
+        heights.extend(own);
+    }
+    let has_ring = |y: f64| rings.iter().any(|ring| (-8.0..NEAR).contains(&(ring - y)));
+    if !heights.is_empty() && !heights.into_iter().any(has_ring) {
+        faults.push("no ring is at a time that the text names".to_owned());
+    }
+    faults
+}
+
+/// Returns the outcome of each mutant, and its layouts: one for a laptop, and unless that fits, one for a phone.
+fn pictures() -> Vec<(String, String, Vec<String>)> {
+    let riddles = fs::read_to_string(golden::path("zoo-riddles.jsonl")).unwrap();
+    let read = |line: &str| {
+        let riddle: Value = serde_json::from_str(line).unwrap();
+        let [mutant, outcome] =
+            ["mutant", "outcome"].map(|it| riddle[it].as_str().unwrap().to_owned());
+        let file = |folder| fs::read_to_string(golden::path(&format!("{folder}/{mutant}.svg")));
+        let file = file(super::RUNS).or_else(|_| file(super::OF_SOLUTIONS)).unwrap();
+        let layouts = file.split("<svg ").skip(1).map(str::to_owned).collect();
+        (mutant, outcome, layouts)
+    };
+    riddles.lines().map(read).collect()
+}
+
+#[test]
+fn each_picture_marks_its_failure_at_the_time_that_its_text_names() {
+    // Another test is then drawing the pictures.
+    if std::env::var_os("BLESS").is_some() {
+        return;
+    }
+    let (pictures, mut all) = (pictures(), Vec::new());
+    for (mutant, outcome, layouts) in &pictures {
+        let found = layouts.iter().flat_map(|layout| faults(layout, outcome));
+        all.extend(found.map(|fault| format!("{mutant}: {fault}")));
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
+    assert_eq!(pictures.len(), zoo::mutants().count());
+    let layouts: usize = pictures.iter().map(|(_, _, layouts)| layouts.len()).sum();
+    println!("{} pictures in {layouts} layouts show their failure", pictures.len());
+}
+
+#[test]
+fn a_picture_without_its_failure_is_noticed() {
+    let svg = "<text class=\"run-time\" x=\"9\" y=\"70\">31</text>\n\
+        <text class=\"run-fault\" x=\"90\" y=\"70\">commit</text>\n\
+        <circle class=\"run-violation\" cx=\"80\" cy=\"66\" r=\"12\"/>\n";
+    let outcome = "at 31 ms, node A commits.";
+    assert_eq!(faults(svg, outcome), [""; 0]);
+    for (old, new, fault) in [
+        ("run-fault", "run-told", "no words are red"),
+        (">31<", ">21<", "the axis lacks 31 ms"),
+        ("cy=\"66", "cy=\"400", "no ring is at a time that the text names"),
+        ("run-violation", "run-back", "no event has a ring"),
+    ] {
+        assert_eq!(faults(&svg.replace(old, new), outcome)[0], fault);
+    }
+}
