@@ -20,6 +20,8 @@ pub(crate) struct Question<'a> {
     pub(crate) from: &'a str,
     /// The `id` of its `<details>`.
     pub(crate) anchor: Option<&'a str>,
+    /// The id of the heading that explains it, from `data-see`.
+    pub(crate) see: Option<&'a str>,
     /// Inline HTML.
     pub(crate) question: &'a str,
     /// Markdown.
@@ -34,6 +36,8 @@ pub(crate) struct Question<'a> {
 struct Written {
     /// The `id` of its `<details>`.
     anchor: Option<String>,
+    /// The id of the heading that explains it.
+    see: Option<String>,
     /// Inline HTML.
     question: String,
     /// Markdown.
@@ -50,7 +54,7 @@ pub(crate) struct OnPage {
     on_exercises: Vec<(Written, Problem)>,
 }
 
-kept!(Written { anchor, question, answer, is_beyond, lines });
+kept!(Written { anchor, see, question, answer, is_beyond, lines });
 kept!(OnPage { questions, on_exercises });
 
 impl OnPage {
@@ -59,13 +63,21 @@ impl OnPage {
         let (mut found, mut folds) = (Self::default(), questions::folds(page));
         folds.retain(|it| !questions::is_picture(page, it.element.open.start));
         let mut unreadable = questions::strays(page, &folds);
+        let headings = page.headings();
         let mut written = |fold: &Fold<'_>| {
             let report = |what| unreadable.push((fold.element.open.start, what));
             let (question, answer) = questions::read(page, fold).map_err(report).ok()?;
+            let see = fold.element.tag.attribute("data-see");
+            if let Some(id) = see.filter(|id| headings.iter().all(|heading| heading.id != *id)) {
+                let what =
+                    format!("this page has no heading with the id `{id}`: correct `data-see`");
+                unreadable.push((fold.element.open.start, what));
+            }
             let (bytes, line) = (fold.element.outer()?, |at| page.origin(at).line_of_page);
             Some(Written {
                 lines: (line(bytes.start), line(bytes.end - 1)),
                 anchor: fold.element.tag.attribute("id").map(str::to_owned),
+                see: see.map(str::to_owned),
                 is_beyond: ["beyond", "beyond-course"]
                     .iter()
                     .any(|it| fold.element.tag.has_class(it)),
@@ -82,7 +94,7 @@ impl OnPage {
             }
         }
         // `cargo book exercise` does not look into included files.
-        for heading in page.headings().iter().filter(|it| it.exercise.is_some()) {
+        for heading in headings.iter().filter(|it| it.exercise.is_some()) {
             if page.origin(heading.bytes.start).file != page.name() {
                 let what = "this exercise is in no table: move its heading into the page";
                 unreadable.push((heading.bytes.start, what.into()));
@@ -141,13 +153,14 @@ impl<'a> Questions<'a> {
 
 impl Written {
     fn on<'a>(&'a self, section: &'a Section, page: &'a str) -> Question<'a> {
-        let Self { anchor, question, answer, is_beyond, lines } = self;
+        let Self { anchor, see, question, answer, is_beyond, lines } = self;
         Question {
             section,
             exercise: None,
             page,
             from: page,
             anchor: anchor.as_deref(),
+            see: see.as_deref(),
             is_beyond: *is_beyond,
             lines: *lines,
             question,

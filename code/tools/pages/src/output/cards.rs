@@ -30,7 +30,7 @@ use crate::steps::slides;
 use names::Name;
 pub use names::{compare, compare_own, is_of_the_course};
 pub use own::own_work;
-use place::Places;
+use place::Place;
 
 /// The file with all cards, in the folder `bundles`.
 pub(crate) const FILE: &str = "cards.js";
@@ -55,7 +55,7 @@ pub struct Card {
     /// HTML, in paragraphs: the answer, why it is right, and often why another one is not. Links lead from the root of the
     /// notebook, like all of a card's addresses.
     pub answer: String,
-    /// The paragraph that explains it: `ch04-broadcast/4.1-logical-time.html#vector-clocks:~:text=…`.
+    /// The section that it names, or else its page: `ch04-broadcast/4.1-logical-time.html#vector-clocks`.
     pub link: String,
     /// The nearest live lab: `ch06-consensus/6.2-raft.html#lab-raft`.
     pub lab: Option<String>,
@@ -87,8 +87,8 @@ pub fn of(outline: &Outline<'_>) -> Result<Vec<Card>> {
         let mut arguments = vec![&*section.id, lab.as_deref().unwrap_or_default()];
         let exercises = format!("{:?}", group.iter().map(|it| it.0.exercise).collect::<Vec<_>>());
         arguments.push(&exercises);
-        for (Question { question, answer, .. }, name) in group {
-            arguments.extend([*question, answer, &name.id, name.see().unwrap_or_default()]);
+        for (Question { question, answer, see, .. }, name) in group {
+            arguments.extend([*question, answer, &name.id, see.or(name.see()).unwrap_or_default()]);
         }
         let make = || of_page(outline, group, lab.as_deref());
         cards.extend(outline.cache().get(
@@ -113,12 +113,14 @@ fn of_page(
     lab: Option<&str>,
 ) -> Result<Vec<Card>> {
     let (vault, Question { page, from, .. }) = (&outline.reader.vault, &questions[0].0);
-    // A card quotes the paragraph that it links to, so that paragraph must be a published one, as it is shown.
+    // A card shows a picture of the section that it links to, so that picture must be a published one.
     let (explaining, from) = (outline.prose(page)?, outline.prose(from)?);
     let explaining = explaining.edited(&dialects::edits(vault, &explaining));
-    let (places, macros) = (Places::on(&explaining), Macros::of(&from));
+    let macros = Macros::of(&from);
     let card = |(question, name): &(Question<'_>, Name)| {
-        let place = places.find(question, name.see());
+        let exercise = question.exercise.map(|number| format!("exercise-{number}"));
+        let section = exercise.as_deref().or(question.see).or(name.see());
+        let place = Place::of(&explaining, question.page, section);
         Card {
             id: name.id.clone(),
             page: question.page.to_owned(),
@@ -188,7 +190,7 @@ mod tests {
     const ID: &str = "own/1.1-about-distributed-systems/what-has-roots-ada60a";
     const LESSON: &str = "# 1.1 A\n\nFirst.\n\n## Trees {#wood}\n\nA tree has *green* leaves, and roots.\n\n\
         {{#include ../../code/tests/golden/lab-tree.html}}\n\n## Stones\n\nA stone has no leaves.\n\n## Check yourself\n\n\
-        <details class=\"check\">\n<summary>What has\nroots?</summary>\n\nA [tree](../a.md#x) has.\n\n</details>\n";
+        <details class=\"check\" data-see=\"wood\">\n<summary>What has\nroots?</summary>\n\nA [tree](../a.md#x) has.\n\n</details>\n";
     const EXERCISE: &str = "<details class=\"solution\">\n<summary>Exercise 4: What?</summary>\n\n**This.**\n\n</details>\n";
 
     #[test]
@@ -202,13 +204,25 @@ mod tests {
             exercise: None,
             question: "What has roots?".into(),
             answer: "<p>A <a href=\"a.html#x\">tree</a> has.</p>".into(),
-            link: format!(
-                "{address}#wood:~:text=A%20tree%20has%20green%20leaves%2C%20and%20roots%2E"
-            ),
+            link: format!("{address}#wood"),
             lab: Some(format!("{address}#lab-tree")),
             picture: Some("code/tests/golden/lab-tree.html".into()),
         };
         assert_eq!(all(fixture.project(), true).unwrap(), [card]);
+    }
+
+    #[test]
+    fn a_question_that_names_no_section_leads_to_its_page() {
+        let fixture = Fixture::new(&[(PATH, &LESSON.replace(" data-see=\"wood\"", ""))]);
+        let card = all(fixture.project(), true).unwrap().remove(0);
+        assert_eq!((card.link.split_once('#'), card.picture), (None, None));
+    }
+
+    #[test]
+    fn a_section_that_is_missing_is_reported() {
+        let fixture = Fixture::new(&[(PATH, &LESSON.replace("{#wood}", "{#forest}"))]);
+        let problems = format!("{:?}", unreadable(fixture.project()).unwrap());
+        assert!(problems.contains("no heading with the id `wood`"), "{problems}");
     }
 
     #[test]
@@ -224,15 +238,16 @@ mod tests {
     }
 
     #[test]
-    fn no_card_takes_its_question_quotation_or_picture_from_a_hidden_solution() {
+    fn no_card_takes_its_question_or_picture_from_a_hidden_solution() {
         let solution = "<details class=\"solution\">\n\nWhat has roots? A SECRET tree has roots.\n\n\
             {{#include ../../code/tests/golden/SECRET.html}}\n\n\
-            <details class=\"check\">\n<summary>SECRET?</summary>\n\nYes.\n\n</details>\n\n</details>\n\n## Stones";
+            <details class=\"check\" data-see=\"more\">\n<summary>SECRET?</summary>\n\nYes.\n\n</details>\n\n</details>\n\n## Stones";
         let lesson = LESSON.replace("## Stones", &format!("## More\n\n{solution}"));
+        let lesson = lesson.replace("data-see=\"wood", "data-see=\"more");
         let fixture = Fixture::new(&[(PATH, &lesson)]);
         let cards = |shown| all(fixture.project(), shown).unwrap();
         let secrets = |shown| format!("{:?}", cards(shown).last()).matches("SECRET").count();
-        assert_eq!((cards(true).len(), secrets(true)), (2, 2));
+        assert_eq!((cards(true).len(), secrets(true)), (2, 1));
         assert_eq!((cards(false).len(), secrets(false)), (1, 0));
     }
 
@@ -249,7 +264,7 @@ mod tests {
         );
     }
 
-    /// Every card of the notebook leads to a heading or an exercise that is there.
+    /// Every card of the course names a heading or an exercise that is there.
     #[test]
     fn every_card_leads_to_a_place_on_its_page() {
         let project = Project::find().unwrap();
@@ -257,10 +272,8 @@ mod tests {
         let cards = all(&project, true).unwrap();
         assert!(cards.len() > 100);
         for card in cards.into_iter().filter(|card| is_of_the_course(&card.id)) {
-            let (address, place) = card.link.split_once('#').unwrap_or_default();
+            let (address, id) = card.link.split_once('#').unwrap_or_default();
             let page = pages.iter().find(|it| it.below_src() == address.replace(".html", ".md"));
-            let id = place.split(":~:").next().unwrap_or_default();
-            assert!(!place.contains("%7B%7B"), "{} quotes a directive", card.id);
             let ids = page.map_or_default(|it| it.document().ids());
             assert!(ids.iter().any(|found| found == id), "{}: {}", card.id, card.link);
         }

@@ -2,8 +2,8 @@
 //!
 //! A name is made from the page's file name and the words of the question, so it does not depend on other questions or on
 //! SUMMARY.md. `cargo book bless` stores the names with their questions, after which an edited question keeps its name
-//! too. An entry may also name the heading that explains the question (`"see"`), if [`place`](super::place) finds the
-//! wrong one. An owner's names have a file of their own, which also says where a question has moved (`"page"`).
+//! too. An owner's names have a file of their own, which also says where a question has moved (`"page"`), and may name the
+//! heading that explains it (`"see"`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -16,7 +16,6 @@ use serde_json::{Value, json};
 use stamp::sha256;
 
 use super::Question;
-use super::place::stems;
 use crate::index::outline::Outline;
 
 /// The file of the course's names, from the root of the notebook.
@@ -177,6 +176,12 @@ fn names(known: &[Name], questions: &[Asked<'_>]) -> Vec<Name> {
 fn are_alike(a: &str, b: &str) -> bool {
     let [a, b] = [a, b].map(|text| stems(text).into_iter().collect::<BTreeSet<_>>());
     a.intersection(&b).count() * ALIKE >= a.union(&b).count()
+}
+
+/// Returns the words of a text, without their endings.
+fn stems(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(|word| word.to_lowercase().chars().take(6).collect()).collect()
 }
 
 /// Returns the start of the names that are made for a page. It leaves out the folder, so that the page may move.

@@ -241,11 +241,10 @@ fn cards_have_formulas_links_and_pictures() {
 }
 
 #[test]
-fn a_card_quotes_only_words_that_a_browser_finds() {
+fn a_card_has_the_macros_of_its_page() {
     let text = "# A\n\n$\\def\\q{Q}$\n\nThe $n$th quorum ==has== [[a|many]] nodes, $r + w$ in all.\n\n\
                 <details class=check><summary>Has quorum $\\q$ nodes?</summary>\n\nIn $\\q$.\n\n</details>\n";
     let card = crate::output::cards::all(notebook(text).project(), true).unwrap().remove(0);
-    assert_eq!(card.link, "n/a.html#a:~:text=quorum%20has%20many%20nodes%2C");
     assert!([card.question, card.answer].iter().all(|it| it.contains("<mi>Q</mi>")));
 }
 
