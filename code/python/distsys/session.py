@@ -16,6 +16,7 @@ _decode = json.JSONDecoder().raw_decode
 #: The names in the hints of a Rust project that differ in Python, in the order in which they are replaced.
 _IN_PYTHON = {
     "abd": {"`on_set`": "`on_write`", "`self.replica`": "this node's replica", "`on_request`": "`on_get`, `on_set`"},
+    "lamport-total-order": {"`next`": "To find the message whose turn has come"},
     "multi-value-map": {"`on_request`": "`on_read`, `on_set`"},
     "raft": {"`broadcast`": "`on_request`"},
     "eventual-consistency": {"`on_request`": "`on_read`, `on_set`", "`store`": "`keep`", "`Part::parts`": "`parts_of`"},
@@ -76,10 +77,6 @@ class Session:
                 self.answer = answer
             case ["too long?", is_new, requests]:
                 return self.watchdog.is_too_long(is_new, requests)
-            # A module that sends this cannot end one run alone.
-            case ["busy", is_new, requests]:
-                if self.watchdog.is_too_long(is_new, requests):
-                    raise endless_run("does not come to an end", self.handlers.last_sending_line)
             case ["large", run]:
                 self.large = run
             case ["moment", time, is_listed, is_marked, records]:

@@ -3,7 +3,8 @@
 /* exported ReportCause */
 
 /**
- * @typedef {NonNullable<ReportedEvent["effects"]>[number] & { kind?: string }} DecidingEffect with the kind of its record, such as `Send`
+ * @typedef {NonNullable<ReportedEvent["effects"]>[number] & { kind?: string, isMarked?: boolean }} DecidingEffect
+ *     with the kind of its record, such as `Send`, and whether it shows the violation
  * @typedef {Omit<RunEvent, "effects"> & { effects?: DecidingEffect[], handler?: DecidingEffect, isFocus?: boolean }} DecidingEvent
  *     an event that may know the call of its handler, and whether the judge would look at it first
  */
@@ -68,7 +69,7 @@ class ReportCause {
         const { effects = [], changes = [], handler, says } = event;
         const most = ReportCause.#MOST;
         const cut = (/** @type {string} */ text) => (text.length > most.value ? `${text.slice(0, most.value)}…` : text);
-        const weight = (/** @type {DecidingEffect} */ { kind = "" }) => ["Send", "Store", "Deliver"].indexOf(kind);
+        const weight = (/** @type {DecidingEffect} */ { kind = "", isMarked }) => ["Send", "Store", "Deliver", "marked"].indexOf(isMarked ? "marked" : kind);
         const main = effects.toSorted((one, other) => weight(one) - weight(other)).slice(-most.effects);
         const lines = [...(handler && !main.some(({ place }) => place) ? [handler] : []), ...effects.filter((it) => main.includes(it))];
         const rows = EventList.details({

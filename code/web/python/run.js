@@ -68,8 +68,10 @@ class PythonRun {
             const own = this.#callsIn(event).map((index) => calls[index]);
             if (own.length === 0) continue;
             const effects = own.flatMap((call) => call.effects);
-            const more = effects.length - PythonRun.#MOST_EFFECTS;
-            event.effects = more > 1 ? [...effects.slice(0, PythonRun.#MOST_EFFECTS), { text: `and ${more} more effects` }] : effects;
+            this.#markDeliveries(event, effects);
+            const listed = effects.filter(({ isMarked }, place) => isMarked || place < PythonRun.#MOST_EFFECTS);
+            const more = effects.length - listed.length;
+            event.effects = more > 1 ? [...listed, { text: `and ${more} more effects` }] : effects;
             event.changes = states.changes(own[0].record, own[0].node);
             event.handler = own.at(-1)?.handler;
             event.isFocus = focus.includes(own[0].record);
@@ -86,6 +88,14 @@ class PythonRun {
         };
         const taker = button("Take over", () => void this.#takeOver(view, current, taker), { title: "Drop packets and crash nodes yourself" });
         view.offer(make("div", {}, lines.element, make("p", { class: "report-ways" }, taker)));
+    }
+
+    /** Finds the marked records of an event among its effects. Each delivery has one record, in the same order. @param {RunEvent} event @param {DecidingEffect[]} effects */
+    #markDeliveries({ records }, effects) {
+        const { trace, marked } = this.#recording;
+        const isDelivery = (/** @type {number} */ record) => Object.hasOwn(Object(/** @type {any} */ (trace.records[record]).what), "Deliver");
+        const deliveries = records.filter(isDelivery);
+        for (const [place, effect] of effects.filter(({ kind }) => kind === "Deliver").entries()) effect.isMarked = marked.includes(deliveries[place]);
     }
 
     /** @param {RunEvent} event */

@@ -59,7 +59,7 @@ pub(super) fn verdict(
         (&grade.failure, &verdict.run)
     {
         let failure = (&**guarantee, &*run.trace.records);
-        correct(&mut steps, steps_in_run((template, scenario), failure, runner.compares()));
+        correct(&mut steps, steps_in_run((template, scenario), failure));
     }
     verdict.steps = steps;
     verdict.tried = results.tried();

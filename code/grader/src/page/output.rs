@@ -63,7 +63,7 @@ pub(super) struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) original: Option<JudgedRun>,
     /// The number of runs that were compared with the original, if a pass has behaved as it does in all of them.
-    #[serde(skip)]
+    #[serde(rename = "sameRuns", skip_serializing_if = "Option::is_none")]
     pub(super) same_runs: Option<usize>,
     /// What the server needs to play the run in a lab: the index of its scenario, and its description. This is text,
     /// because JavaScript would round large numbers.

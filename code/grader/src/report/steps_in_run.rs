@@ -24,17 +24,14 @@ pub struct StepInRun {
     pub is_described: bool,
 }
 
-/// Returns what a run with these records means for each step, if it breaks this guarantee. Unless the code `is_edit` of a
-/// working algorithm, the steps without faults keep their ticks, because they show how far a student has got.
+/// Returns what a run with these records means for each step, if it breaks this guarantee.
 pub fn steps_in_run(
     (template, scenario): (&Template, &Scenario),
     (guarantee, records): (&str, &[Record<Text>]),
-    is_edit: bool,
 ) -> Vec<StepInRun> {
     let (class, failure) = worst_fault(records);
     let in_run = |step: &templates::Step| StepInRun {
-        is_refuted: (is_edit || step.runs > Runs::Calm)
-            && judged(step, scenario).iter().any(|it| it == guarantee),
+        is_refuted: judged(step, scenario).iter().any(|it| it == guarantee),
         failure,
         is_described: step.runs <= class,
     };
@@ -86,30 +83,25 @@ mod tests {
     use distsys::scenarios::Run;
     use distsys::sim::{Fate, Fault, PacketId, Script};
 
-    fn steps(script: Script, is_edit: bool) -> BTreeMap<&'static str, StepInRun> {
+    fn steps(script: Script) -> BTreeMap<&'static str, StepInRun> {
         let template = Template::named("abd").unwrap();
         let scenario = worked(template).unwrap();
         let trace = Run::new(&scenario, 0).with_script(script).played_trace(&scenario).unwrap();
-        let all = steps_in_run(
-            (template, &scenario),
-            ("registers::linearizable", &trace.records),
-            is_edit,
-        );
+        let all = steps_in_run((template, &scenario), ("registers::linearizable", &trace.records));
         template.steps.iter().map(|it| it.name).zip(all).collect()
     }
 
     #[test]
     fn a_step_that_is_named_after_the_broken_guarantee_has_no_tick() {
-        assert!(steps(Script::calm(), false)["never goes back in time"].is_refuted);
-        let first =
-            [false, true].map(|it| steps(Script::calm(), it)["reads what it wrote"].is_refuted);
-        assert_eq!(first, [false, true]);
+        let steps = steps(Script::calm());
+        assert!(steps["never goes back in time"].is_refuted);
+        assert!(steps["reads what it wrote"].is_refuted, "not even a step without faults");
     }
 
     #[test]
     fn a_step_about_outages_names_only_the_faults_of_the_run() {
         let about = |script| {
-            let step = &steps(script, true)["goes on with a majority"];
+            let step = &steps(script)["goes on with a majority"];
             (step.failure, step.is_described)
         };
         let late =
