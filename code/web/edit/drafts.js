@@ -14,6 +14,8 @@ class ProgramDraft extends EventTarget {
     #key;
     /** The original from which the draft began. */
     #base;
+    /** The stored draft that this one has become. @type {ProgramDraft | undefined} */
+    #stored;
     /** Whether the text would be lost with the page, because the storage is forbidden or full. */
     isUnsaved = false;
 
@@ -49,12 +51,25 @@ class ProgramDraft extends EventTarget {
         return this.isEdited && this.#base !== this.original;
     }
 
-    /** @param {string} text */
+    /** @param {string} text @returns {void} */
     write(text) {
+        if (this.#stored) return this.#stored.write(text);
         if (text === this.text) return;
         if (!this.isEdited) this.#base = this.original;
         this.text = text;
         this.#store();
+    }
+
+    /** Replaces the text of a stored draft by that of this one, and stands for it from now on. @param {ProgramDraft} stored */
+    become(stored) {
+        const follow = () => {
+            this.text = stored.text;
+            this.isUnsaved = stored.isUnsaved;
+            this.dispatchEvent(new Event("change"));
+        };
+        this.#stored = stored;
+        stored.addEventListener("change", follow);
+        stored.write(this.text);
     }
 
     /** Records that the reader knows of the changed original, and keeps the draft. */

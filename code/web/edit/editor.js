@@ -28,6 +28,7 @@ class ProgramEditor {
     #controls;
     #lifetime = new AbortController();
     #aboutDrafts = make("div", { role: "status" });
+    #aboutLink = make("div");
     #undo = button("Undo changes", () => this.#restore());
 
     /**
@@ -46,7 +47,7 @@ class ProgramEditor {
             button("Download", () => this.#download()), button("Copy link", () => this.#copyLink(), { title: "A link that carries your edit" })));
         const head = make("div", { class: "program-head" }, this.tabs.strip, button("Close", onClose));
         /** All of the panel but the report. */
-        this.frame = make("div", { class: "program-frame" }, head, this.#warning(), this.#aboutDrafts, editor.element, this.#controls.bar);
+        this.frame = make("div", { class: "program-frame" }, head, this.#warning(), this.#aboutLink, this.#aboutDrafts, editor.element, this.#controls.bar);
         this.panel = make("div", { class: "program-panel" }, this.frame, this.#controls.output);
         // Elsewhere, mdBook turns the page with the arrow keys, and opens the search with S.
         this.panel.addEventListener("keydown", (event) => event.stopPropagation());
@@ -73,14 +74,14 @@ class ProgramEditor {
         return make("p", { class: "quiet-note" }, `${why} It runs on your own machine under `, make("code", {}, "cargo book serve"), ".");
     }
 
-    /** Shows a notice above the code. @param {string} text @param {HTMLButtonElement[]} buttons */
+    /** Shows a notice about a link above the code, in the place of the last one. @param {string} text @param {HTMLButtonElement[]} buttons */
     notify(text, ...buttons) {
-        this.#aboutDrafts.before(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "alert" }));
+        this.#aboutLink.replaceChildren(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "alert" }));
     }
 
-    /** Shows a notice above the code that is no warning. @param {string} text @param {HTMLButtonElement[]} buttons */
+    /** The same for a notice that is no warning. @param {string} text @param {HTMLButtonElement[]} buttons */
     invite(text, ...buttons) {
-        this.#aboutDrafts.before(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "status", className: "program-notice program-invitation" }));
+        this.#aboutLink.replaceChildren(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "status", className: "program-notice program-invitation" }));
     }
 
     /** @param {string} text @param {HTMLButtonElement[]} buttons */

@@ -50,6 +50,11 @@ class EditLink {
         }
     }
 
+    /** Puts edited files into the page's address, so that a reload shows them. @param {string} name @param {Record<string, string>} files */
+    static remember(name, files) {
+        history.replaceState(history.state, "", EditLink.fragment(name, files));
+    }
+
     /** Removes the code from the page's address, so that a reload shows the reader's draft. */
     static forget() {
         if (/&(code|put)=/.test(location.hash)) history.replaceState(history.state, "", location.hash.replace(/&(code|put)=[^&]*/g, ""));

@@ -15,7 +15,7 @@ class EditorSlot {
     #listings;
     /** @type {ProgramEditor | undefined} */
     #editor;
-    /** Whether the reader has edited the code of a link, which is not stored until they keep it. */
+    /** Whether the reader has edited the code of a link, which only the page's address has, because they have another draft. */
     #hasEditedLink = false;
 
     /** @param {HTMLElement} box @param {HTMLElement[]} listings */
@@ -114,36 +114,66 @@ class EditorSlot {
         return file ? new Map([[file.module, file.text.replace(find, () => put)]]) : undefined;
     }
 
-    /** Shows the files of a link, with their changes, in drafts that are not stored. @param {Map<string, string>} files */
+    /** Shows the files of a link, with their changes, in drafts that are not stored yet. @param {Map<string, string>} files */
     #openLinked(files) {
         if (!this.#mayLeave()) return;
         this.#removeEditor();
         const linked = this.#program.files.map((file) => {
             const draft = new ProgramDraft(file.text);
             draft.write(files.get(file.module) ?? file.text);
-            draft.addEventListener("change", () => (this.#hasEditedLink = true));
             return draft;
         });
         const panel = this.open(linked);
         const edited = panel.tabs.files.filter(({ draft }) => draft.isEdited);
         const names = edited.map(({ file }) => file.tab).join(", ") || "nothing";
-        const choices = [button("Keep as my draft", () => this.#keep(linked)), button("Discard", () => this.#mayLeave() && this.#showOwnDrafts())];
+        const unkept = new AbortController();
+        const keep = () => {
+            unkept.abort();
+            this.#keep(linked);
+        };
+        const choices = [
+            button("Keep as my draft", () => this.#mayReplace(linked) && keep()),
+            button("Discard", () => this.#mayLeave() && this.#showOwnDrafts()),
+        ];
+        // An edit makes the code the reader's own.
+        const onEdit = () => (this.#lostBy(linked).length === 0 ? keep() : this.#keepInAddress(linked, choices));
+        for (const draft of linked) draft.addEventListener("change", onEdit, { signal: unkept.signal });
         const { find, put } = EditLink.read(location.hash);
         if (EditLink.isInvitation(location.hash)) panel.invite(`We have changed one word in ${names}: “${find}” is now “${put}”. Press Run to see what breaks.`, ...choices);
-        else panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. It is not stored unless you keep it.`, ...choices);
+        else panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. It is not stored unless you edit or keep it.`, ...choices);
         for (const tab of edited) {
             panel.tabs.select(tab);
             tab.editor.showChanges(true);
         }
     }
 
+    /** Returns the names of the reader's own drafts that the code of a link would replace. @param {ProgramDraft[]} linked */
+    #lostBy(linked) {
+        const isLost = (/** @type {number} */ index) => this.#drafts[index].isEdited && this.#drafts[index].text !== linked[index].text;
+        return this.#program.files.filter((_, index) => isLost(index)).map(({ tab }) => tab);
+    }
+
     /** @param {ProgramDraft[]} linked */
+    #mayReplace(linked) {
+        const lost = this.#lostBy(linked);
+        return lost.length === 0 || confirm(`Replace your own draft of ${lost.join(", ")}? This cannot be undone.`);
+    }
+
+    /** Stores the code of a link. The editor stays, with its cursor and its report. @param {ProgramDraft[]} linked */
     #keep(linked) {
-        const lost = this.#program.files.filter((_, index) => this.#drafts[index].isEdited && this.#drafts[index].text !== linked[index].text);
-        if (lost.length > 0 && !confirm(`Replace your own draft of ${lost.map(({ tab }) => tab).join(", ")}?`)) return;
-        // The editor is opened first, so that Ctrl+Z brings the reader's own draft back.
-        this.#showOwnDrafts();
-        this.#drafts.forEach((draft, index) => draft.write(linked[index].text));
+        linked.forEach((draft, index) => draft.become(this.#drafts[index]));
+        this.#hasEditedLink = false;
+        EditLink.forget();
+        this.#editor?.invite("This code is now your draft, which this browser keeps.");
+        this.#editor?.tabs.current.editor.focus();
+    }
+
+    /** Lets an edit of a link's code survive a reload, without replacing the reader's own draft. @param {ProgramDraft[]} linked @param {HTMLButtonElement[]} choices */
+    #keepInAddress(linked, choices) {
+        const files = this.#program.files.flatMap(({ module }, index) => (linked[index].isEdited ? [[module, linked[index].text]] : []));
+        EditLink.remember(this.#box.dataset.name ?? "", Object.fromEntries(files));
+        if (!this.#hasEditedLink) this.#editor?.notify(`You have another draft of ${this.#lostBy(linked).join(", ")}, so only this page's address has this edit until you keep it.`, ...choices);
+        this.#hasEditedLink = true;
     }
 
     #showOwnDrafts() {

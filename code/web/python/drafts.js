@@ -1,7 +1,7 @@
 // The reader's drafts. Each has a key of its own in the browser's storage, so that none ever replaces another.
 /* exported pythonDrafts */
 
-/** A draft, in the storage and in a file of progress. @typedef {{ version: 1, project: string, text: string, at: number }} PythonDraft */
+/** A draft, in the storage and in a file of progress. @typedef {{ version: 1, project: string, text: string, at: number, chosenAt?: number }} PythonDraft */
 
 const pythonDrafts = {
     PREFIX: "python-draft-",
@@ -31,6 +31,23 @@ const pythonDrafts = {
         }
     },
 
+    /** Returns the key of the draft of a project that was edited or chosen last. @param {string} project */
+    latest(project) {
+        const used = (/** @type {PythonDraft} */ { at, chosenAt }) => Math.max(at, Number(chosenAt) || 0);
+        const own = this.all().filter(({ draft }) => draft.project === project);
+        return own.toSorted((one, other) => used(other.draft) - used(one.draft))[0]?.key;
+    },
+
+    /** Notes that the reader has chosen a draft, which keeps its date and its place in the menu. @param {string} key */
+    choose(key) {
+        const draft = this.get(key);
+        try {
+            if (draft) localStorage.setItem(key, JSON.stringify({ ...draft, chosenAt: Date.now() }));
+        } catch {
+            // The storage is full, and the draft itself is unharmed.
+        }
+    },
+
     /**
      * Stores a draft, and returns its key. Throws if the storage is full or unavailable.
      * @param {PythonDraft} draft
@@ -48,7 +65,7 @@ const pythonDrafts = {
         const content = (/** @type {PythonDraft} */ { project, text }) => `${project} ${text}`;
         const [known, added] = [new Set(this.all().map(({ draft }) => content(draft))), /** @type {string[]} */ ([])];
         try {
-            for (const draft of drafts) if (!known.has(content(draft))) added.push(this.save({ ...draft, at: Math.min(draft.at, Date.now()) }));
+            for (const draft of drafts) if (!known.has(content(draft))) added.push(this.save({ ...draft, at: Math.min(draft.at, Date.now()), chosenAt: draft.chosenAt && Math.min(draft.chosenAt, Date.now()) }));
         } catch {
             added.forEach((key) => localStorage.removeItem(key));
             throw new Error("this browser has no room for its drafts in Python");

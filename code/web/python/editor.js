@@ -11,7 +11,7 @@ class PythonEditor {
         this.stored = undefined;
         this.isUnsaved = false;
         this.notice = make("p", { class: "python-notice", role: "alert" });
-        this.menu = make("select", { "aria-label": "Your drafts", change: () => this.openDraft(this.menu.value) });
+        this.menu = make("select", { "aria-label": "Your drafts", change: () => this.choose(this.menu.value) });
         this.remover = button("Delete", () => this.remove());
         const file = make("input", { type: "file", accept: ".py,.txt", hidden: true, change: () => void this.openFile(file) });
         /** @type {CodeEditor} */
@@ -21,7 +21,7 @@ class PythonEditor {
             button("Start again", () => this.open(starter), { title: "Begin a new draft. This one is kept." }), button("Open a file", () => file.click()), file,
             this.code.tools, button("Copy link", copyLink, { title: "A link that carries this code" }));
         this.element = make("div", {}, this.tools, this.notice, this.code.element);
-        this.openDraft(this.drafts()[0]?.key);
+        this.openDraft(pythonDrafts.latest(project));
         this.openLink();
         // The editor can scroll only once the project has put it into the page.
         queueMicrotask(() => this.code.scrollTo());
@@ -67,6 +67,12 @@ class PythonEditor {
         this.open(draft?.text ?? this.starter, draft && key);
     }
 
+    /** Opens a draft from the menu, and remembers the choice. @param {string} key */
+    choose(key) {
+        this.openDraft(key);
+        if (this.stored?.key === key) pythonDrafts.choose(key);
+    }
+
     /** @param {HTMLInputElement} input */
     async openFile(input) {
         const [file] = input.files ?? [];
@@ -98,7 +104,7 @@ class PythonEditor {
     remove() {
         if (!this.stored || !confirm("Delete this draft? This cannot be undone.")) return;
         if (pythonDrafts.get(this.stored.key)?.text === this.stored.text) localStorage.removeItem(this.stored.key);
-        this.openDraft(this.drafts()[0]?.key);
+        this.openDraft(pythonDrafts.latest(this.project));
     }
 
     /** Fills the menu, which is shown once there is a choice. */
