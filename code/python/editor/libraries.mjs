@@ -3,7 +3,7 @@ export { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } 
 export { pythonLanguage } from "@codemirror/lang-python";
 export { rustLanguage } from "@codemirror/lang-rust";
 export { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
-export { presentableDiff, unifiedMergeView } from "@codemirror/merge";
+export { diff, presentableDiff, unifiedMergeView } from "@codemirror/merge";
 export { openSearchPanel, search, searchKeymap } from "@codemirror/search";
 export { ChangeSet, Compartment, EditorState, StateEffect, StateField, Text } from "@codemirror/state";
 export { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers, runScopeHandlers } from "@codemirror/view";

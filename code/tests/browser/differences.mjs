@@ -258,6 +258,6 @@ export const DIFFERENCES = {
     "Paxos has the judge of the page and its own names, and passages that compile only together are one change": paxos,
     [sweep("an Algorithm that needs a whole trace keeps its quick runs")]: beyondTheJudge,
     "a solution of one's own is compared with nothing": ownSolution,
-    "an edit that no run reaches is not green": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^unjudged: Your edit was not shown to be tested.\s+No run behaved differently .* of \d{3,} /),
+    "an edit that no run reaches is not green": (it) => untested(it, "if self.t == 1 << 50 { return; }", /^unchanged: No guarantee was broken.\s+No run behaved differently .* of \d{3,} /),
     [sweep("a pass does not say so if some runs differ")]: (it) => untested(it, "if self.t == 4 { self.t += 1; }", /^holds: Every guarantee holds.*\s+That is no proof/),
 };

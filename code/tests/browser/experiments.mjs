@@ -72,7 +72,7 @@ async function guiltyChange(tools) {
     await inView(box.getByRole("button", { name: OFFER }));
     await awaited(box, OFFER);
     const said = await verdict.innerText();
-    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself[^]*alone passes[^]*original\\s+B delivers bravo`));
+    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself\\. The rest of your edit passes[^]*alone pass[^]*original\\s+B delivers bravo`));
     assert.doesNotMatch(said, /\*sent|was recorded/);
     await inView(box.locator(".report-experiment b"));
     await box.locator(".run-view:visible").getByText("As the code has it").click();
@@ -132,39 +132,154 @@ async function quickRuns(tools) {
     assert.deepEqual(tools.requests, ["/compile", ...Array(1 + 2).fill("/evaluate.json")]);
 }
 
+const ChangeSearch = runInNewContext(`${source("source-changes")}\n${source("change-search")}\nChangeSearch`);
+
+/** Plays a search to its end, and returns it with the number of trials after which it first knew a culprit. */
+function searched(count, resultOf) {
+    const hunks = Array.from({ length: count }, (_, number) => ({ number, code: { removed: "a", added: "b" } }));
+    const search = new ChangeSearch(hunks.map((hunk) => [hunk]));
+    const numbers = (changes) => Array.from(changes.flat(), ({ number }) => number).sort();
+    let first;
+    for (let part; (part = search.next(4 - search.trials.length % 4));) {
+        search.note({ hunks: part, result: resultOf(numbers(part)) }, []);
+        if (search.findings.culprits.length > 0) first ??= search.trials.length;
+    }
+    const { findings: { culprits }, soleCulprit, untried } = search;
+    return { culprits: Array.from(culprits, numbers).sort(), sole: soleCulprit && numbers(soleCulprit), untried: numbers(untried), first, search };
+}
+
 /** Whichever of up to eight changes is guilty, and whichever needs another to compile, the search ends with a true answer. */
 function allSearches() {
-    const ChangeSearch = runInNewContext(`${source("source-changes")}\n${source("change-search")}\nChangeSearch`);
     for (let count = 2; count <= 8; count += 1) {
-        const hunks = Array.from({ length: count }, () => ({ code: { removed: "a", added: "b" } }));
-        for (const guilty of hunks) for (const [needy, needed] of [[], ...hunks.flatMap((one) => hunks.filter((it) => it !== one).map((other) => [one, other]))]) {
-            const search = new ChangeSearch(hunks.map((hunk) => [hunk]));
+        const all = [...Array(count).keys()];
+        for (const guilty of all) for (const [needy, needed] of [[], ...all.flatMap((one) => all.filter((it) => it !== one).map((other) => [one, other]))]) {
             const resultOf = (part) => (part.includes(needy) && !part.includes(needed) ? "invalid" : part.includes(guilty) ? "fails" : "passes");
-            for (let part; (part = search.next(4 - search.trials.length % 4));) search.note({ hunks: part, result: resultOf(part) }, []);
-            const numbers = (some) => Array.from(some, (hunk) => hunks.indexOf(hunk)).sort();
-            assert.deepEqual(Array.from(search.changes, numbers), [numbers(guilty === needy ? [guilty, needed] : [guilty])]);
-            if (!needy && count <= 5) assert.ok(search.trials.length <= 4, `${search.trials.length} trials for ${count} changes`);
+            const { culprits, first, untried } = searched(count, resultOf);
+            assert.deepEqual([culprits, untried], [[(guilty === needy ? [guilty, needed] : [guilty]).sort()], []]);
+            if (needy === undefined && count <= 5) assert.ok(first <= 4, `${first} trials for ${count} changes`);
         }
     }
 }
 
+/** For any table of results, a culprit has failed, and the rest is said to pass only if it has. */
+function onlyWhatWasShown() {
+    let seed = 1;
+    const below = (limit) => (seed = (seed * 48271) % 0x7fffffff) % limit;
+    for (let round = 0; round < 2000; round += 1) {
+        const all = [...Array(2 + below(5)).keys()];
+        const table = new Map([[String(all), "fails"]]);
+        const resultOf = (part) => {
+            assert.ok(!table.has(String(part)), "no part is judged twice");
+            return table.set(String(part), ["fails", "passes", "passes", "invalid"][below(4)]).get(String(part));
+        };
+        const { culprits, sole } = searched(all.length, resultOf);
+        assert.ok(culprits.length > 0 && culprits.every((culprit) => table.get(String(culprit)) === "fails"));
+        if (sole) assert.equal(table.get(String(all.filter((number) => !sole.includes(number)))), "passes");
+    }
+    assert.deepEqual(searched(4, (part) => (part.includes(1) || part.includes(3) ? "fails" : "passes")).culprits, [[1], [3]]);
+    const withHalves = searched(3, (part) => (part.includes(2) || part.includes(0) !== part.includes(1) ? "fails" : "passes"));
+    assert.deepEqual(withHalves.sole, [2], "two halves of a harmless change are not blamed");
+}
+
 async function grouping({ page, programs }) {
     const { program } = programs.get("fifo_link");
-    const sizes = (...edits) => page.evaluate(`labLoad(["libraries", "code", "source-changes", "source-edit", "partial-edit"].map((name) => "../edit/" + name)).then(() => {
+    const sizes = (...edits) => page.evaluate(`labLoad(["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map((name) => "../edit/" + name)).then(() => {
         const [before, after] = ${JSON.stringify([program.files, edited(program, inFifo(...edits))])};
         const edit = new SourceEdit(before, after, notebook.masked);
-        const code = (files) => files.map(({ text }) => text).join().replace(/\\s/g, "");
+        const code = (files) => files.map(({ text }) => text).join().replace(/\\/\\/.*|\\s/g, "");
         const isExact = [[edit.hunks, after], [[], before]].every(([hunks, files]) => code(new PartialEdit(before, after, edit, hunks).files) === code(files));
         return isExact && edit.changes.map(({ length }) => length);
     })`);
-    assert.deepEqual(await sizes(HARMLESS, README), [1, 1]);
+    assert.deepEqual(await sizes(HARMLESS, README), [2, 1]);
     assert.deepEqual(await sizes(["use ", "const STEP: u64 = 1;\nuse "], ["self.last_sent[to] += 1", "self.last_sent[to] += STEP"], README), [2, 1]);
     assert.deepEqual(await sizes(["        while let", "        if true {\n        while let"], ["+= 1;\n        }", "+= 1;\n        }\n        }"]), [2]);
+    assert.deepEqual(await sizes(["self.last_sent[to] += 1", "self.last_sent[to] += 2"], ["(msg, self.last_sent[to])", "(msg, 0)"]), [1, 1], "neighbours");
+    assert.deepEqual(await sizes(["        while let", '        println!("a");\n        if let']), [1, 1], "a print");
+    assert.deepEqual(await sizes(["        while let", "        if number > 9 {\n            return;\n        }\n        while let"]), [1], "a new block");
+    assert.deepEqual(await sizes(["        self.last_sent[to] += 1;", "/*\n        self.last_sent[to] += 1;\n*/"]), [2], "a block comment");
+    assert.deepEqual(await sizes(["self.last_sent[to] += 1;", "// One more.\n\n        self.last_sent[to]\n            += 1;"]), [], "comments and line breaks");
+}
+
+/** Undoing any of the passages of a random edit leaves exactly the lines that belong there. */
+function randomEdits() {
+    const scripts = ["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map(source).join("\n");
+    const [SourceEdit, PartialEdit] = runInNewContext(`${scripts}\n[SourceEdit, PartialEdit]`, { TextDecoder, TextEncoder });
+    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {"];
+    let seed = 1;
+    const below = (limit) => (seed = (seed * 48271) % 0x7fffffff) % limit;
+    const some = (most) => Array.from({ length: below(most) }, () => lines[below(lines.length)]);
+    const code = ([{ text }]) => text.replace(/^\/\/.*|\s/gm, "");
+    for (let round = 0; round < 2000; round += 1) {
+        const old = some(14);
+        const now = [...old.flatMap((line) => (below(4) > 0 ? [line] : some(3))), ...some(2)];
+        const [before, after] = [old, now].map((all) => [{ tab: "a.rs", text: all.join("\n") }]);
+        const edit = new SourceEdit(before, after, (text) => text);
+        assert.equal(edit.hunks.length > 0, code(before) !== code(after), JSON.stringify([old, now]));
+        // The last passage is kept, so that the file is put together from both versions.
+        const kept = edit.hunks.slice(-1);
+        const partial = new PartialEdit(before, after, edit, kept).files;
+        const expected = [...old];
+        for (const { passage, added } of kept.filter(({ removed }) => removed.length > 0)) {
+            for (const index of passage.removed) expected[index] = "";
+            expected[passage.removed[0]] = added.join("\n");
+            assert.equal(code(partial), code([{ text: expected.join("\n") }]), JSON.stringify([old, now]));
+        }
+    }
+}
+
+const inQuorum = (...edits) => edits.map((edit) => ["read_write.rs", ...edit]);
+const BY_TWO = ["self.clock += 1;", "self.clock += 2;"];
+
+/** Returns the place of a text in the editor's file, as a report writes it. */
+async function placeOf(box, text) {
+    return `read_write.rs:${(await codeOf(box)).split(text)[0].split("\n").length}`;
+}
+
+async function neighbours(tools) {
+    const store = "ctx.store(RegisterWrite::Clock(self.clock));";
+    const box = await ran(tools, "quorum", inQuorum(BY_TWO, [store, "ctx.store(RegisterWrite::Clock(0));"]));
+    await awaited(box, OFFER);
+    assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^The guilty change is at ${await placeOf(box, "Clock(0)")}\\.`));
+    const without = await ran(tools, "quorum", inQuorum([`self.clock += 1;\n                ${store}`, "self.clock += 2;"]));
+    await awaited(without, OFFER);
+    assert.match(await without.locator(".report-contrast [data-side=original]").first().innerText(), /^original\s+\w stores/);
+}
+
+async function guiltyPrint(tools) {
+    const lookUp = "let Some(Phase::Writing";
+    const box = await ran(tools, "quorum", inQuorum([lookUp, `println!("{:?}", self.phases[&op]);\n        ${lookUp}`], BY_TWO, ["answers.len() < self.read", "self.read > answers.len()"]));
+    assert.doesNotMatch(await box.locator(".report-changes").innerText(), /deleted/);
+    await awaited(box, OFFER);
+    assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^The guilty change is at ${await placeOf(box, "println!")}\\.`));
+}
+
+async function twoMistakes(tools) {
+    const box = await ran(tools, "quorum", inQuorum(["have_it.len() >= self.write", "have_it.len() >= 1"], ["max_by_key", "min_by_key"]));
+    await awaited(box, OFFER);
+    const places = [await placeOf(box, "len() >= 1"), await placeOf(box, "min_by_key")];
+    assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^A guilty change is at ${places[0]}\\. It fails by itself\\. ${places[1]} also fails by itself`));
+}
+
+async function endlessLoop(tools) {
+    const box = await ran(tools, "raft", [["course/log.rs", "else { break }", "else { continue }"]]);
+    assert.match(await box.locator(".report-verdict .report-place").first().innerText(), /^log\.rs:/);
+}
+
+async function splitVotes(tools) {
+    const box = await ran(tools, "raft", [["course/mod.rs", "..1_000 * MILLIS;", "..500 * MILLIS + 1;"]]);
+    assert.match(await box.locator(".report-headline").innerText(), /split the votes/);
 }
 
 export const EXPERIMENTS = {
     "the experiment finds the guilty change, with the editor's lines, and the code stays": guiltyChange,
     "the search for a guilty change always ends with a true answer": allSearches,
+    "the search claims only what its trials have shown": onlyWhatWasShown,
+    "any passages of any edit can be undone": randomEdits,
+    "changes on neighbouring lines are tried apart, and effects are told in their order": neighbours,
+    [sweep("a print can be the guilty change")]: guiltyPrint,
+    [sweep("two mistakes are both named")]: twoMistakes,
+    [sweep("the first link of an endless loop leads to the change")]: endlessLoop,
+    [sweep("a fixed election timeout is said to split the votes")]: splitVotes,
     "passages that share a declaration or a bracket are one change": grouping,
     [sweep("the experiment says so if only a combination fails")]: combination,
     [sweep("a failure in the quick runs is tried with those, one request each")]: quickRuns,

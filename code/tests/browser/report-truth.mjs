@@ -105,7 +105,7 @@ function standsFor(label, packet) {
 export function untruths(verdict, edits, report) {
     const { red, headline, contrasts, faults, lines, arrows } = report;
     const prose = [headline, ...faults, ...contrasts.flatMap(Object.values)].join("\n");
-    const isCode = (line) => line && !/^(\/\/|e?print|[})\];,]*$)/.test(line);
+    const isCode = (line) => line && !/^(\/\/|[})\];,]*$)/.test(line);
     const linesOf = (text) => text.split("\n").map((line) => line.trim());
     const added = edits.flatMap(([, old, text]) => linesOf(text).filter((line) => isCode(line) && !linesOf(old).includes(line)));
     const packet = /^[^:]*: \S+(?: \([^)]*\))? receives (?:a copy of )?"(.*)" from/.exec(contrasts[0]?.says ?? "")?.[1];

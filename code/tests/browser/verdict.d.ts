@@ -9,8 +9,9 @@ interface Verdict {
      * - `invalid`: the code does not compile.
      * - `unjudged`: there is no verdict, because of a timeout, a server that cannot be reached, or Stop.
      * - `ran`: a program without guarantees has ended normally.
+     * - `unchanged`: an edit has passed, but only in runs that equal the original's. The page makes this of `holds`.
      */
-    outcome: "holds" | "broken" | "accident" | "invalid" | "unjudged" | "ran";
+    outcome: "unchanged" | "holds" | "broken" | "accident" | "invalid" | "unjudged" | "ran";
     judge?: "quick" | "thorough";
     /** The algorithm, or the name of the harness. */
     title?: string;
@@ -34,6 +35,8 @@ interface Verdict {
     run?: JudgedRun;
     /** The same run with the unedited algorithm, if the judge was asked to compare. */
     original?: JudgedRun;
+    /** The number of runs that were compared with the original's, if all of them were equal. */
+    sameRuns?: number;
     /** If the reader can take `run` over: the index of its scenario, and its description as JSON. The page makes `run.live` of it. */
     replay?: [scenario: number, run: string];
 }

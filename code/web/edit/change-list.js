@@ -11,12 +11,24 @@ class ChangeList {
         return make("div", { class: "report-side", "data-side": side }, make("b", {}, side), make("div", {}, ...content));
     }
 
-    /** @param {SourceEdit} edit @param {SourceHunk[]} first those that come first @param {(place: CodePlace) => void} goTo */
-    static of({ hunks }, first, goTo) {
-        const listings = [...new Set([...first, ...hunks])].map((hunk) => ChangeList.#listing(hunk, goTo));
+    /** @param {SourceEdit} edit @param {(place: CodePlace) => void} goTo */
+    static of(edit, goTo) {
+        const listings = ChangeList.#passagesOf(edit).map((hunk) => ChangeList.#listing(hunk, goTo));
         const further = listings.splice(ChangeList.#MOST.hunks);
         const title = further.length === 1 ? "Your other change" : `Your ${further.length} other changes`;
         return make("div", { class: "report-changes" }, ...listings, further.length > 0 && VerdictReport.fold(title, make("div", {}, ...further)));
+    }
+
+    /** Joins the passages of a change that touch each other. @param {SourceEdit} edit */
+    static #passagesOf({ hunks, changes, isRewritten }) {
+        /** @type {SourceHunk[]} */
+        const joined = [];
+        for (const [place, hunk] of hunks.entries()) {
+            const isSameChange = isRewritten || changes.some((change) => change.includes(hunk) && change.includes(hunks[place - 1]));
+            const last = hunk.passage.follows && isSameChange ? joined.pop() : undefined;
+            joined.push(last ? { ...last, removed: [...last.removed, ...hunk.removed], added: [...last.added, ...hunk.added] } : hunk);
+        }
+        return joined;
     }
 
     /** @param {SourceHunk} hunk @param {(place: CodePlace) => void} goTo */

@@ -18,8 +18,8 @@ class ChangeExperiment {
     #search;
     /** The verdict on the whole edit. */
     #whole;
-    /** The verdict on the fewest changes that fail. */
-    #least;
+    /** The verdict on each part that has failed. @type {Map<SourceHunk[], Verdict>} */
+    #verdicts = new Map();
     #showsWhole = false;
     /** Why the last trial has no result. */
     #trouble = "";
@@ -33,15 +33,24 @@ class ChangeExperiment {
         this.#files = files;
         this.#edit = edit;
         this.#actions = actions;
-        this.#whole = this.#least = verdict;
+        this.#whole = verdict;
         this.#search = new ChangeSearch(edit.changes);
         this.#describe();
     }
 
     /** The verdict to show, and the changes that it is about, each as the indexes of its passages. */
     get shown() {
-        const changes = this.#showsWhole ? this.#edit.changes : this.#search.changes;
-        return { verdict: this.#showsWhole ? this.#whole : this.#least, changes: changes.map((change) => change.map((hunk) => this.#edit.hunks.indexOf(hunk))) };
+        const changes = this.#showsWhole ? this.#edit.changes : this.#blamed()[0];
+        const hunks = changes.flat();
+        const [, verdict = this.#whole] = [...this.#verdicts].find(([tried]) => tried.length === hunks.length && hunks.every((hunk) => tried.includes(hunk))) ?? [];
+        return { verdict, changes: changes.map((change) => change.map((hunk) => this.#edit.hunks.indexOf(hunk))) };
+    }
+
+    /** Returns the sets of changes that have failed, beginning with the one that the report is about. */
+    #blamed() {
+        const { soleCulprit, findings: { culprits, suspects } } = this.#search;
+        if (soleCulprit) return [soleCulprit];
+        return suspects.length > 0 ? [...culprits, suspects] : culprits;
     }
 
     /** Judges parts of the edit, one after another. It never rejects. @param {AbortSignal} signal */
@@ -59,7 +68,7 @@ class ChangeExperiment {
             }
             const result = ProgramJudge.isFailure(verdict) ? "fails" : verdict.outcome === "invalid" ? "invalid" : "passes";
             this.#search.note({ hunks, result }, part.undoneAt(verdict.places ?? []));
-            if (result === "fails") this.#least = part.inEditor(verdict);
+            if (result === "fails") this.#verdicts.set(hunks, part.inEditor(verdict));
         }
         this.#describe();
     }
@@ -81,47 +90,61 @@ class ChangeExperiment {
     }
 
     #describe() {
-        const { trials, changes, isCombination } = this.#search;
-        const isOpen = !this.#edit.isRewritten && !isCombination && Boolean(this.#search.next(ChangeExperiment.#MOST_TRIALS));
+        const { trials, changes } = this.#search;
+        const [blamed] = this.#blamed();
+        const isOpen = !this.#edit.isRewritten && Boolean(this.#search.next(ChangeExperiment.#MOST_TRIALS));
         const offer = button(trials.length > 0 ? "Continue the search" : "Find the guilty change", this.#actions.start, { class: "report-offer", title: "Judges your changes one at a time. Your code stays as it is." });
-        const other = button(this.#showsWhole ? `Show the report on ${changes.length > 1 ? "the changes that fail" : "the guilty change"}` : "Show the report on the whole edit", () => {
+        const other = button(this.#showsWhole ? `Show the report on ${blamed.length > 1 ? "the changes that fail" : "the guilty change"}` : "Show the report on the whole edit", () => {
             this.#showsWhole = !this.#showsWhole;
             this.#describe();
             this.#actions.show();
         }, { class: "report-more" });
+        const scope = this.#showsWhole ? [" This report is about your whole edit. "] : [" This report is only about ", ...this.#links(blamed.flat()), ". "];
         fill(this.element,
-            make("p", { class: "report-prose" }, ...this.#finding(), " ", this.#least !== this.#whole && other),
+            make("p", { class: "report-prose" }, ...this.#finding(), ...(blamed.length < changes.length ? [...scope, other] : [])),
             this.#results(),
             this.#trouble && VerdictReport.prose(`The search has not finished. ${this.#trouble}`),
             isOpen && offer);
     }
 
-    /** @returns {(string | Node)[]} */
+    /** Says what the trials have shown, and no more. @returns {(string | Node)[]} */
     #finding() {
-        const { trials, changes, isCombination } = this.#search;
-        const lead = (/** @type {string} */ text) => make("b", {}, text);
+        const { trials, changes, untried, soleCulprit } = this.#search;
         if (this.#edit.isRewritten) return ["Your edit rewrites most of the algorithm, so its changes cannot be tried one at a time."];
         if (trials.length === 0) return [`You have made ${changes.length} changes, and one run cannot show which of them is at fault.`];
-        const places = this.#links(changes.flat());
-        const scope = this.#least === this.#whole ? "" : this.#showsWhole ? " This report is about your whole edit." : " This report leaves out the rest of your edit.";
-        if (isCombination) return [lead("Only a combination fails: "), ...places, ". Each of these changes passes by itself.", scope];
-        if (changes.length > 1) return [lead("No single change has failed so far. "), "These fail together: ", ...places, ".", scope];
-        if (this.#least === this.#whole) return [lead("Your passages count as one change, "), "because they do not compile apart."];
-        return [lead("The guilty change is at "), ...places, changes[0].length > 1 ? ". These passages belong together, and fail without the others." : ". It fails by itself.", scope];
+        if (changes.length === 1) return [make("b", {}, "Your passages count as one change, "), "because they do not compile apart."];
+        const [first, ...others] = this.#blamed();
+        return [
+            ...this.#firstFinding(first),
+            ...others.flatMap((part) => [" ", ...this.#links(part.flat()), part.flat().length > 1 ? " also fail together." : " also fails by itself."]),
+            ...(soleCulprit ? [" The rest of your edit passes."] : []),
+            ...(untried.length > 0 ? [" Untried alone: ", ...this.#links(untried.flat()), "."] : []),
+        ];
     }
 
-    /** Lists the trials, except that of the guilty change. */
+    /** @param {SourceChange[]} failing @returns {(string | Node)[]} */
+    #firstFinding(failing) {
+        const lead = (/** @type {string} */ text) => make("b", {}, text);
+        const places = this.#links(failing.flat());
+        if (failing.length === 1) {
+            const alone = failing[0].length > 1 ? "These passages belong together, and fail without the others." : "It fails by itself.";
+            return [lead(`${this.#search.soleCulprit ? "The" : "A"} guilty change is at `), ...places, `. ${alone}`];
+        }
+        const isCombination = failing.every((change) => this.#search.resultOf([change]) === "passes");
+        if (isCombination) return [lead("Only a combination fails: "), ...places, ". Each of these changes passes by itself."];
+        return [lead("No single change has failed so far. "), "These fail together: ", ...places, "."];
+    }
+
     #results() {
         const { trials } = this.#search;
-        const least = trials.findLast(({ result }) => result === "fails");
-        const told = trials.filter((trial) => trial !== least || this.#search.changes.length > 1);
-        const parts = told.flatMap(({ hunks, result }, index) => [index > 0 && "; ", ...this.#links(hunks), ` alone ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}`]);
-        return told.length > 0 && make("p", { class: "report-prose report-trials" }, "Trials: ", ...parts, ".");
+        const parts = trials.flatMap(({ hunks, result }, index) => [index > 0 && "; ", ...this.#links(hunks), ` alone ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}`]);
+        return trials.length > 0 && make("p", { class: "report-prose report-trials" }, "Trials: ", ...parts, ".");
     }
 
     /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
     #links(hunks) {
-        const links = hunks.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place }) => VerdictReport.link(place, this.#actions.goTo));
+        const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
+        const links = inOrder.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place }) => VerdictReport.link(place, this.#actions.goTo));
         const all = hunks.length > links.length ? [...links, `${hunks.length - links.length} more`] : links;
         return all.flatMap((link, index) => (index === 0 ? [link] : [index === all.length - 1 ? " and " : ", ", link]));
     }

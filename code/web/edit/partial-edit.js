@@ -1,32 +1,46 @@
 // The original files with only some passages of an edit, and the way from their lines back to the editor's.
 /* exported PartialEdit */
 
+/** A line, with its number in the editor, and the passage that replaces it there. @typedef {{ text: string, line: number, undone?: SourceHunk }} PartialRow */
+
 class PartialEdit {
     /** @type {ProgramFile[]} */
     files;
-    /** For each line of each tab: its line in the editor, and the passage that replaces it there. @type {Map<string | undefined, { line: number, undone?: SourceHunk }[]>} */
+    /** The rows of each tab. @type {Map<string | undefined, PartialRow[]>} */
     #origins = new Map();
 
     /** @param {ProgramFile[]} before @param {ProgramFile[]} after @param {SourceEdit} edit @param {SourceHunk[]} hunks those to keep */
     constructor(before, after, edit, hunks) {
-        this.files = after.map((file, index) => {
-            const [old, now] = [before[index], file].map(({ text }) => text.split("\n"));
-            /** @type {{ text: string, line: number, undone?: SourceHunk }[]} */
-            const rows = [];
-            const copy = (/** @type {string[]} */ lines, /** @type {number} */ first) => rows.push(...lines.map((text, offset) => ({ text, line: first + offset + 1 })));
-            let [doneOld, done] = [0, 0];
-            for (const range of edit.ranges[index]) {
-                const [fromOld, toOld, from, to] = range;
-                const hunk = edit.hunks.find((it) => it.range === range);
-                copy(old.slice(doneOld, fromOld), done);
-                if (hunk && hunks.includes(hunk)) copy(now.slice(from, to), from);
-                else rows.push(...old.slice(fromOld, toOld).map((text) => ({ text, line: hunk?.place.line ?? from + 1, undone: hunk })));
-                [doneOld, done] = [toOld, to];
-            }
-            copy(old.slice(doneOld), done);
-            this.#origins.set(file.tab, rows);
-            return { ...file, text: rows.map(({ text }) => text).join("\n") };
+        this.files = after.map((file, number) => {
+            const isOwn = (/** @type {SourceHunk} */ { place }) => place.tab === file.tab;
+            const undone = edit.hunks.filter((hunk) => isOwn(hunk) && !hunks.includes(hunk));
+            const rows = PartialEdit.#without(undone, file.text);
+            // A judge takes any other text than the original's for an edit.
+            const text = hunks.some(isOwn) ? rows.map((row) => row.text).join("\n") : before[number].text;
+            this.#origins.set(file.tab, hunks.some(isOwn) ? rows : PartialEdit.#originsOf(text, rows));
+            return { ...file, text };
         });
+    }
+
+    /** Returns the lines of an edited text after undoing some passages. @param {SourceHunk[]} undone @param {string} edited @returns {PartialRow[]} */
+    static #without(undone, edited) {
+        const restored = Map.groupBy(undone, ({ passage }) => passage.at);
+        const dropped = new Set(undone.flatMap(({ passage }) => passage.added));
+        // A passage that was deleted at the very end has no line after it.
+        return [...edited.split("\n"), ""].flatMap((text, index) => {
+            const line = index + 1;
+            const old = (restored.get(index) ?? []).flatMap((hunk) => hunk.removed.map((text) => ({ text, line, undone: hunk })));
+            // A doc comment does not compile without its item.
+            return dropped.has(index) || text.trimStart().startsWith("///") ? old : [...old, { text, line }];
+        });
+    }
+
+    /** Finds the lines of the original among rows that have the same code, but perhaps other comments. @param {string} original @param {PartialRow[]} rows */
+    static #originsOf(original, rows) {
+        const hasCode = (/** @type {string} */ text) => !/^\s*(\/\/|$)/.test(text);
+        const withCode = rows.filter(({ text }) => hasCode(text));
+        let next = 0;
+        return original.split("\n").map((text) => withCode[hasCode(text) ? next++ : next]);
     }
 
     /** Returns the passages that are left out at these places. @param {CodePlace[]} places */

@@ -14,6 +14,7 @@ class VerdictReport {
     /** @type {Record<Verdict["outcome"], string>} */
     static #STATUS = {
         holds: "Every guarantee holds in these runs.",
+        unchanged: "No guarantee was broken, but the runs are the original's.",
         broken: "A guarantee is broken.",
         accident: "A run could not be finished.",
         invalid: "The code does not compile.",
@@ -26,6 +27,7 @@ class VerdictReport {
     #activity = make("span");
     #steps = make("div", { class: "report-steps" });
     #verdict = make("div", { class: "report-verdict", "aria-live": "polite" });
+    #places = make("div", { class: "report-places" });
     #cause = make("div");
     #run = make("div", { class: "report-run" });
     #details = make("div", { class: "report-details" });
@@ -85,10 +87,11 @@ class VerdictReport {
         if (edit || (explain && broken)) this.#steps.querySelector("p")?.remove();
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
+        fill(this.#places, ...this.places(places ?? []));
         fill(this.#verdict,
             make("p", { class: "report-headline" }, ...VerdictReport.#words(headline)),
             broken && VerdictReport.prose(`The broken guarantee: ${broken.replace(/\.$/, "")}.`),
-            ...this.places(places ?? []),
+            this.#places,
             explain && this.#cause,
             ...(remarks ?? []).map(VerdictReport.prose),
             ...notes);
@@ -116,7 +119,7 @@ class VerdictReport {
     }
 
     /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] @param {RunExplainer} [explain] */
-    async #draw(run, { outcome, judge, headline, original }, edit, explain) {
+    async #draw(run, { outcome, judge, headline, handler, original }, edit, explain) {
         const canvas = make("div");
         fill(this.#run, canvas);
         try {
@@ -125,7 +128,7 @@ class VerdictReport {
             const view = await open({ isHistory: judge === "quick" && /\bnot linearizable\b/i.test(headline), ...run });
             const unedited = original && edit && await open({ ...original, isOriginal: true });
             const hasChanges = edit && (outcome === "broken" || outcome === "accident");
-            if (hasChanges) await labLoad(["source-edit", "change-list", "run-pairs", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
+            if (hasChanges) await labLoad(["source-passages", "source-edit", "change-list", "run-pairs", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
             // The report may be cleared while the scripts load.
             if (!canvas.parentNode) return;
             this.#view = view;
@@ -133,7 +136,9 @@ class VerdictReport {
             const changes = hasChanges ? new SourceEdit(...edit) : undefined;
             const comparison = unedited && changes && new RunComparison(view, unedited, changes, { isStandstill: Boolean(run.isStandstill), goTo: this.#goTo });
             if (run.accident && run.accident !== "panic") this.#verdict.firstElementChild?.after(VerdictReport.#aboutAccident(run, view));
-            if (changes) this.#verdict.append(comparison?.element ?? ChangeList.of(changes, [], this.#goTo));
+            if (changes) this.#verdict.append(comparison?.element ?? ChangeList.of(changes, this.#goTo));
+            // The handler that does not return may be far from the loop, which is among the changes.
+            if (changes?.hunks.length && handler) this.#verdict.append(this.#places);
             fill(canvas, view.element, unedited && unedited.element);
             if (comparison) view.offer(comparison.ways);
             view.start(comparison ? comparison.opening : view.violation);

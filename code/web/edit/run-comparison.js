@@ -31,7 +31,7 @@ class RunComparison {
             origin && this.#difference(opening, origin),
             isLater && this.#difference(`The change first shows outside ${name} at `, outside),
         ];
-        const changes = ChangeList.of(edit, [], goTo);
+        const changes = ChangeList.of(edit, goTo);
         // On a phone, the changed lines would push the picture out of the window.
         const isNarrow = matchMedia("(max-width: 500px)").matches;
         fill(this.element, ...parts, this.#undrawn(outside), this.#faults(), this.#absent(), !isNarrow && changes);
@@ -118,7 +118,7 @@ class RunComparison {
         // If both versions store their differing states, the fields say the same more briefly.
         const isStateStored = (/** @type {ActDifference} */ { yours, theirs }) => yours?.kind === "Store" && theirs && fields.length + stale.length > 0;
         const told = acts.filter((it) => (it.yours?.says ?? true) && (it.theirs?.says ?? true) && (it.yours ?? it.theirs)?.kind !== "Facts" && !isStateStored(it));
-        const sides = [0, 1].map((side) => this.#sentences(told.flatMap(({ yours, theirs }) => {
+        const sides = [event, original].map(({ acts: own = [] }, side) => this.#sentences(RunComparison.#inOrderOf(own, told).flatMap(({ yours, theirs }) => {
             const act = [yours, theirs][side];
             // A label may leave out the very part that differs.
             const parts = yours && theirs && yours.says === theirs.says ? this.#contrast(yours, theirs) : [];
@@ -130,6 +130,11 @@ class RunComparison {
         if (sides[0].length === 0 && sides[1].length > 0) sides[0].push(lacking(event, "theirs"));
         else if (sides[1].length === 0 && sides[0].length > 0) sides[1].push(lacking(original, "yours"));
         return sides;
+    }
+
+    /** Returns the differences that concern one side, in the order in which its handler has these effects. @param {RunAct[]} own @param {ActDifference[]} differences */
+    static #inOrderOf(own, differences) {
+        return own.flatMap((act) => differences.filter(({ yours, theirs }) => act === yours || act === theirs));
     }
 
     /** Returns the parts in which two effects differ: each as it is in both, and its name. @param {RunAct} yours @param {RunAct} theirs */

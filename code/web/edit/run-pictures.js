@@ -11,8 +11,6 @@ class RunPictures {
     static #PAST = 0.85;
     /** The number of pixels that must be in view above the current event, where the names of the nodes are, and below it. */
     static #AROUND = { above: 90, below: 25 };
-    /** The number of pixels that a line of text and its halo need below the baseline. */
-    static #DESCENT = 8;
 
     element = make("div", { class: "run-view-pictures" });
     #viewer;
@@ -124,10 +122,7 @@ class RunPictures {
     #point({ at, end, records }) {
         const diagram = this.#diagram;
         const { box, veil } = diagram;
-        // A label with several lines reaches below its event.
-        const lines = records.flatMap((record) => [...box.querySelectorAll(`text[data-index="${record}"]:not([transform])`)]);
-        const clear = Math.max(0, ...lines.map((line) => Number(line.getAttribute("y")) + RunPictures.#DESCENT));
-        diagram.curtain(end < this.#overview.times.length ? at : Infinity, clear);
+        diagram.curtain(end < this.#overview.times.length ? at : Infinity, end);
         diagram.mark(records.find((record) => box.querySelector(`[data-index="${record}"], [data-end="${record}"]`)) ?? null);
         const frame = box.getBoundingClientRect();
         box.scrollTop += veil.getBoundingClientRect().top - frame.top - RunPictures.#PAST * frame.height;

@@ -3,10 +3,7 @@
 /* exported RunControls */
 
 class RunControls {
-    static #EDIT_SCRIPTS = ["source-changes", "source-edit", "partial-edit", "change-search", "experiment"].map((name) => `../edit/${name}`);
-    /** The remark with which a judge says that its comparison with the original has found no difference. */
-    static #SAME_RUNS = /^No run behaved differently from the original/;
-    static #UNTESTED = "Your edit was not shown to be tested.";
+    static #EDIT_SCRIPTS = ["source-passages", "source-changes", "source-edit", "partial-edit", "change-search", "experiment"].map((name) => `../edit/${name}`);
     /** The controls that started the latest run. A page runs one program at a time. @type {RunControls | undefined} */
     static #latest;
 
@@ -50,7 +47,7 @@ class RunControls {
         const [judged, edit] = await Promise.all([judgeProgram(this.#program, files, { signal: running.signal, onProgress }), this.#editOf(files)]);
         // A newer run has taken this one's place.
         if (this.#running !== running) return;
-        const isUntested = judged.outcome === "holds" && edit?.hunks.length !== 0 && judged.remarks?.some((it) => RunControls.#SAME_RUNS.test(it));
+        const isUntested = judged.outcome === "holds" && edit?.hunks.length !== 0 && judged.sameRuns !== undefined;
         const verdict = isUntested ? RunControls.#untested(judged) : judged;
         this.#judged = { verdict, files };
         const hasSuspects = edit && ProgramJudge.isFailure(verdict) && (edit.changes.length > 1 || edit.isRewritten);
@@ -89,10 +86,9 @@ class RunControls {
         return labLoad(RunControls.#EDIT_SCRIPTS).then(() => new SourceEdit(this.#program.files, files, RunControls.#masked), () => undefined);
     }
 
-    /** Turns a pass in runs that all equal the original's into no verdict on the edit. @param {Verdict} pass @returns {Verdict} */
+    /** Takes the green and the ticks from a pass in runs that all equal the original's. @param {Verdict} pass @returns {Verdict} */
     static #untested(pass) {
-        const remarks = [...(pass.remarks ?? []), "No guarantee was broken."];
-        return { ...pass, outcome: "unjudged", headline: RunControls.#UNTESTED, remarks, steps: undefined, guarantees: undefined };
+        return { ...pass, outcome: "unchanged", headline: "No guarantee was broken.", steps: undefined, guarantees: undefined };
     }
 
     async #findGuiltyChange() {

@@ -12,7 +12,7 @@ class SourceChanges {
      */
     static of(hunks, names) {
         let changes = hunks.map((hunk) => [hunk]);
-        const ties = [...SourceChanges.#byBrackets(hunks), ...hunks.flatMap((hunk) => SourceChanges.#tiesOf(hunk, hunks, names))];
+        const ties = [...SourceChanges.#byBrackets(hunks), ...hunks.flatMap((hunk) => [...SourceChanges.#tiesOf(hunk, hunks, names), ...SourceChanges.#byVariables(hunk, hunks)])];
         for (const tied of ties) changes = SourceChanges.joined(changes, tied);
         return changes;
     }
@@ -25,18 +25,31 @@ class SourceChanges {
 
     /** Returns each passage that opens a bracket with the one that closes it. @param {SourceHunk[]} hunks */
     static #byBrackets(hunks) {
-        const depth = (/** @type {string} */ code) => code.split(/[([{]/).length - code.split(/[)\]}]/).length;
         /** @type {SourceHunk[][]} */
         const ties = [];
         let open = 0;
         for (const hunk of hunks) {
-            const change = depth(hunk.code.added) - depth(hunk.code.removed);
-            if (change === 0) continue;
+            if (hunk.passage.opens === 0) continue;
             if (open === 0) ties.push([]);
             ties.at(-1)?.push(hunk);
-            open += change;
+            open += hunk.passage.opens;
         }
         return ties;
+    }
+
+    /** For each variable that a passage declares or removes, returns the later passages of its function that use it. @param {SourceHunk} hunk @param {SourceHunk[]} hunks */
+    static #byVariables(hunk, hunks) {
+        const { inside, place, code } = hunk;
+        if (!inside) return [];
+        const declared = (/** @type {string} */ text) => Array.from(text.matchAll(/\blet (?:mut )?(\w+)/g), ([, name]) => name);
+        const uses = (/** @type {string} */ text, /** @type {string} */ name) => new RegExp(`(?<![\\w.])${name}\\b`).test(text);
+        const above = inside.lines.slice(0, place.line - inside.first).join("\n");
+        const later = hunks.slice(hunks.indexOf(hunk) + 1).filter((other) => other.inside === inside);
+        return /** @type {const} */ ([["removed", "added"], ["added", "removed"]]).flatMap(([side, otherSide]) => {
+            // The later lines also compile without a variable that only shadows another.
+            const names = declared(code[side]).filter((name) => !declared(code[otherSide]).includes(name) && !uses(above, name));
+            return names.map((name) => [hunk, ...later.filter((other) => uses(other.code[side], name))]);
+        });
     }
 
     /**

@@ -1,5 +1,5 @@
 // The passages that a reader has changed.
-/* global CodeEditor, SourceChanges */
+/* global SourceChanges, SourcePassages */
 /* exported SourceEdit */
 
 /**
@@ -8,7 +8,7 @@
  * @property {string[]} removed
  * @property {string[]} added
  * @property {{ removed: string, added: string }} code the same lines without comments and strings
- * @property {number[]} range the indexes at which its lines begin and end in the original, and then in the edit
+ * @property {SourcePassage} passage
  * @property {SourceFunction | undefined} inside
  *
  * @typedef {{ tab: string, name: string, first: number, lines: string[] }} SourceFunction `first` is the number of its first line
@@ -22,8 +22,6 @@ class SourceEdit {
     hunks;
     /** The hunks, grouped into those that only make sense together. @type {SourceHunk[][]} */
     changes;
-    /** For each file, the ranges of its hunks and of its changed comments and prints. @type {number[][][]} */
-    ranges;
     isRewritten;
 
     /**
@@ -31,8 +29,7 @@ class SourceEdit {
      * @param {number[][]} [changes] restricts the edit to these changes, each given by the indexes of its hunks
      */
     constructor(before, after, masked, changes) {
-        this.ranges = after.map(({ text }, index) => SourceEdit.#rangesOf(before[index].text, text));
-        const hunks = after.flatMap((file, index) => SourceEdit.#hunksOf(before[index].text, file, this.ranges[index], masked));
+        const hunks = after.flatMap((file, index) => SourceEdit.#hunksOf(before[index].text, file, masked));
         const [old, now] = [before, after].map((files) => SourceEdit.words(files.map(({ text }) => masked(text)).join("\n")));
         const only = (/** @type {Set<string>} */ some, /** @type {Set<string>} */ others) => new Set([...some].filter((word) => !others.has(word)));
         this.changes = changes?.map((change) => change.map((index) => hunks[index])) ?? SourceChanges.of(hunks, { removed: only(old, now), added: only(now, old) });
@@ -67,43 +64,16 @@ class SourceEdit {
         });
     }
 
-    /** Returns what a line does: its text without its comment and its blanks, and nothing if it only prints. @param {string} line */
-    static #code(line) {
-        return line.replace(/\/\/.*|^\s*(?:e?print(?:ln)?|dbg)!\(.*\);\s*$|\s/g, "");
-    }
-
-    /** @param {string} before @param {string} text */
-    static #rangesOf(before, text) {
-        // With a letter for each line, the editor's comparison of texts compares lines. The padding keeps it from joining changes.
-        const width = 6;
-        const letters = new Map();
-        const [old, now] = [before, text].map((it) => it.split("\n"));
-        const letter = (/** @type {string} */ line) => letters.get(line) ?? letters.set(line, String.fromCharCode(0x4e00 + letters.size)).get(line);
-        const [a, b] = [old, now].map((lines) => lines.map((line) => `${letter(SourceEdit.#code(line))}\n`.padEnd(width)).join(""));
-        /** @type {number[][]} */
-        const ranges = [];
-        CodeEditor.changesBetween(a, b).iterChanges((/** @type {number[]} */ ...bounds) => {
-            const [fromOld, toOld, from, to] = bounds.slice(0, 4).map((offset) => Math.ceil(offset / width));
-            const last = ranges.at(-1);
-            // A new function begins with its own first line, and not with the brace that ends the previous one.
-            const shift = Number(fromOld === toOld && [now[from], now[to]].every((line) => line?.trim() === "}"));
-            if (last?.[3] === from) last.splice(0, 4, last[0], toOld, last[2], to);
-            else ranges.push([fromOld, toOld, from, to].map((line) => line + shift));
-        });
-        return ranges;
-    }
-
-    /** @param {string} before @param {ProgramFile} file @param {number[][]} ranges @param {(code: string) => string} masked @returns {SourceHunk[]} */
-    static #hunksOf(before, { tab, text }, ranges, masked) {
-        const [old, now, oldCode, nowCode] = [before, text, masked(before), masked(text)].map((it) => it.split("\n"));
+    /** @param {string} before @param {ProgramFile} file @param {(code: string) => string} masked @returns {SourceHunk[]} */
+    static #hunksOf(before, { tab, text }, masked) {
+        const [old, now, oldCode, nowCode] = [before, text, masked(before), masked(text)].map((version) => version.split("\n"));
         const functions = SourceEdit.#functionsIn(tab, nowCode);
-        return ranges.flatMap((range) => {
-            const [fromOld, toOld, from, to] = range;
-            const code = { removed: oldCode.slice(fromOld, toOld).join("\n"), added: nowCode.slice(from, to).join("\n") };
-            const [removed, added] = [old.slice(fromOld, toOld), now.slice(from, to)].map((lines) => lines.filter(SourceEdit.#code));
-            const place = { tab, line: from + 1 + Math.max(0, now.slice(from, to).findIndex(SourceEdit.#code)) };
-            const inside = functions.findLast((it) => SourceEdit.#contains(it, place));
-            return removed.map(SourceEdit.#code).join("") === added.map(SourceEdit.#code).join("") ? [] : [{ place, removed, added, code, range, inside }];
+        const chosen = (/** @type {string[]} */ lines, /** @type {number[]} */ indexes) => indexes.map((index) => lines[index]);
+        return SourcePassages.between(before, text).map((passage) => {
+            const place = { tab, line: passage.at + 1 };
+            const code = { removed: chosen(oldCode, passage.removed).join("\n"), added: chosen(nowCode, passage.added).join("\n") };
+            const inside = functions.findLast((candidate) => SourceEdit.#contains(candidate, place));
+            return { place, removed: chosen(old, passage.removed), added: chosen(now, passage.added), code, passage, inside };
         });
     }
 }

@@ -1,0 +1,139 @@
+// Compares two versions of a file line by line, and cuts the differences into the smallest passages that can stand alone.
+/* global editorLibraries */
+/* exported SourcePassages */
+
+/**
+ * @typedef {{ index: number, tokens: string[] }} CodeLine a line that has more than a comment
+ * @typedef {{ removed: CodeLine[], added: CodeLine[] }} LineChange
+ *
+ * @typedef {object} SourcePassage
+ * @property {number[]} removed the indexes of its lines in the original
+ * @property {number[]} added those in the edit
+ * @property {number} at the index of the line of the edit at which it begins
+ * @property {number} opens the number of brackets that it leaves open, beyond those that the original does
+ * @property {boolean} follows whether it touches the passage before it
+ */
+
+class SourcePassages {
+    static #TOKEN = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|\/\/.*|\/\*|\*\/|\w+|\S/g;
+    static #OPENING = ["(", "[", "{", "/*"];
+    static #CLOSING = [")", "]", "}", "*/"];
+    /** The share of their tokens that two lines must have in common for one to count as a version of the other. */
+    static #ALIKE = 0.5;
+    /** The number of lines among which a line's new version is sought, which keeps the work linear. */
+    static #REACH = 12;
+    /** The first of the characters that stand for lines. More than 35,000 follow it before the surrogates. */
+    static #FIRST_LETTER = 0x4e00;
+
+    /** @param {string} before @param {string} after @returns {SourcePassage[]} */
+    static between(before, after) {
+        const [old, now] = [before, after].map(SourcePassages.#linesOf);
+        const passages = [];
+        for (const { fromA, toA, fromB, toB } of SourcePassages.#differences(old, now)) {
+            const aligned = SourcePassages.#aligned(old.slice(fromA, toA), now.slice(fromB, toB));
+            let next = (now[fromB - 1]?.index ?? -1) + 1;
+            for (const [place, { removed, added }] of SourcePassages.#joined(aligned).entries()) {
+                const at = added[0]?.index ?? next;
+                next = (added.at(-1)?.index ?? next - 1) + 1;
+                // Other line breaks are no change.
+                if (SourcePassages.#code(removed) === SourcePassages.#code(added)) continue;
+                const opens = SourcePassages.#opens({ removed, added });
+                passages.push({ removed: removed.map(({ index }) => index), added: added.map(({ index }) => index), at, opens, follows: place > 0 });
+            }
+        }
+        return passages;
+    }
+
+    /** @param {string} text @returns {CodeLine[]} */
+    static #linesOf(text) {
+        const lines = text.split("\n").map((line, index) => {
+            const tokens = line.match(SourcePassages.#TOKEN) ?? [];
+            return { index, tokens: tokens.filter((token) => !token.startsWith("//")) };
+        });
+        return lines.filter(({ tokens }) => tokens.length > 0);
+    }
+
+    /** @param {CodeLine[]} lines */
+    static #code(lines) {
+        return lines.flatMap(({ tokens }) => tokens).join(" ");
+    }
+
+    /** @param {CodeLine[]} old @param {CodeLine[]} now @returns {Record<"fromA" | "toA" | "fromB" | "toB", number>[]} */
+    static #differences(old, now) {
+        // With a letter for each line, the editor's comparison of texts compares lines.
+        const letters = new Map();
+        const letterOf = (/** @type {CodeLine} */ line) => {
+            const code = SourcePassages.#code([line]);
+            if (!letters.has(code)) letters.set(code, String.fromCharCode(SourcePassages.#FIRST_LETTER + letters.size));
+            return letters.get(code);
+        };
+        const [a, b] = [old, now].map((lines) => lines.map(letterOf).join(""));
+        const differences = editorLibraries.diff(a, b);
+        for (const [place, difference] of differences.entries()) {
+            const canSlide = () => difference.toB < (differences[place + 1]?.fromB ?? now.length) && difference.fromA === difference.toA;
+            // A new block begins with its own first line, and not with the brace that ends the previous one.
+            while (canSlide() && now[difference.fromB].tokens[0] === "}" && b[difference.fromB] === b[difference.toB]) {
+                for (const bound of ["fromA", "toA", "fromB", "toB"]) difference[bound] += 1;
+            }
+        }
+        return differences;
+    }
+
+    /** Pairs each line with its new version. @param {CodeLine[]} old @param {CodeLine[]} now @returns {LineChange[]} */
+    static #aligned(old, now) {
+        const changes = [];
+        let [doneOld, done] = [0, 0];
+        for (const [place, line] of old.entries()) {
+            const likeness = now.slice(done, done + SourcePassages.#REACH).map((other) => SourcePassages.#likeness(line, other));
+            const best = Math.max(...likeness);
+            if (best < SourcePassages.#ALIKE) continue;
+            const partner = done + likeness.indexOf(best);
+            changes.push(...SourcePassages.#unlike(old.slice(doneOld, place), now.slice(done, partner)), { removed: [line], added: [now[partner]] });
+            [doneOld, done] = [place + 1, partner + 1];
+        }
+        return [...changes, ...SourcePassages.#unlike(old.slice(doneOld), now.slice(done))];
+    }
+
+    /** @param {CodeLine} one @param {CodeLine} other */
+    static #likeness(one, other) {
+        const [mine, theirs] = [one, other].map(({ tokens }) => new Set(tokens));
+        const shared = [...mine].filter((token) => theirs.has(token)).length;
+        return shared / Math.max(mine.size, theirs.size);
+    }
+
+    /** Returns the changes of lines that resemble no other. @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
+    static #unlike(removed, added) {
+        if (removed.length === added.length) return removed.map((line, place) => ({ removed: [line], added: [added[place]] }));
+        if (removed.length > 0 && added.length > 0) return [{ removed, added }];
+        return [...removed.map((line) => ({ removed: [line], added: [] })), ...added.map((line) => ({ removed: [], added: [line] }))];
+    }
+
+    /** Joins neighbours within a statement or a new block. @param {LineChange[]} changes @returns {LineChange[]} */
+    static #joined(changes) {
+        let depth = 0;
+        const depths = changes.map((change) => (depth += SourcePassages.#opens(change)));
+        // A bracket whose partner lies beyond these lines joins none of them.
+        const lastBalanced = depths.lastIndexOf(0);
+        const isFinished = (/** @type {CodeLine[]} */ lines) => /^[;,{}]$/.test(lines.at(-1)?.tokens.at(-1) ?? ";");
+        /** @type {LineChange[]} */
+        const joined = [];
+        for (const [place, { removed, added }] of changes.entries()) {
+            const last = joined.at(-1);
+            const isInBlock = depths[place - 1] !== 0 && place <= lastBalanced;
+            if (last && (isInBlock || isFinished(last.removed) !== isFinished(last.added))) {
+                last.removed.push(...removed);
+                last.added.push(...added);
+            } else {
+                joined.push({ removed: [...removed], added: [...added] });
+            }
+        }
+        return joined;
+    }
+
+    /** @param {LineChange} change */
+    static #opens({ removed, added }) {
+        const step = (/** @type {string} */ token) => Number(SourcePassages.#OPENING.includes(token)) - Number(SourcePassages.#CLOSING.includes(token));
+        const [before, after] = [removed, added].map((lines) => lines.flatMap(({ tokens }) => tokens).reduce((sum, token) => sum + step(token), 0));
+        return after - before;
+    }
+}
