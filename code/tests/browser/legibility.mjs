@@ -176,7 +176,7 @@ async function earlyCommit(page, verdicts) {
     assert.ok(await diagram.locator(".run-arrow").count() > few);
     await diagram.locator(".run-box").evaluate((box) => box.scrollTo(0, box.scrollHeight));
     const [back, frame] = [await diagram.getByRole("button", { name: "Start" }).boundingBox(), await diagram.locator(".run-box").boundingBox()];
-    assert.ok(back.y + back.height < frame.y + frame.height / 2, "no button covers the last events");
+    assert.ok(back.y >= frame.y + frame.height, "no button covers a label");
     await page.getByRole("slider").fill("0");
     assert.equal(await board.locator(".run-violation").count(), 0, "nothing is wrong at the start");
 }
@@ -188,6 +188,28 @@ async function wrappedLabel(page, verdicts) {
     assert.deepEqual(await lines.allTextContents(), ["deliver", "alfa"]);
     const [last, veil] = [await lines.last().boundingBox(), await page.locator(`${DIAGRAM} .lab-curtain`).boundingBox()];
     assert.ok(last.y + last.height <= veil.y + 1, `the label ends at ${last.y + last.height}, and the veil begins at ${veil.y}`);
+}
+
+/** At the end of a comparison, the diagram stands at the violation, whose label may have several lines. */
+async function wholeLabelInLabs(page) {
+    for (const [path, name] of [["ch05-replication/5.2-quorums", "quorum"], ["ch08-case-studies/8.2-spanner", "commit-wait"]]) {
+        await page.goto(`${path}.html`);
+        const visitor = await Visitor.arrive(page, name);
+        await visitor.enter("Compare");
+        await visitor.more();
+        await visitor.toEnd();
+        const lines = await visitor.box.locator(`${DIAGRAM} text.lab-proof:not(.run-packet)`).all();
+        const veil = await visitor.box.locator(`${DIAGRAM} .lab-curtain`).boundingBox();
+        assert.ok(lines.length > 0);
+        for (const { y, height } of await Promise.all(lines.map((line) => line.boundingBox()))) assert.ok(y + height <= veil.y + 1, name);
+    }
+}
+
+async function axisOfReports(page, verdicts) {
+    const { verdict } = verdicts.find(({ name }) => name.startsWith("two_phase"));
+    await showVerdict(page, verdict);
+    const time = String(verdict.run.trace.records[verdict.run.marked.at(-1)].at / 1e6);
+    assert.ok((await page.locator(`${DIAGRAM} .run-time`).allTextContents()).includes(time), `the axis lacks ${time}`);
 }
 
 async function afterAnOutage(page) {
@@ -255,5 +277,7 @@ export async function testLegibility({ browser, folder, test, url }) {
     await test("published diagrams: two runs that do not fit have a switch, and one table of guarantees", () => onScreen(LAPTOP, comparing));
     await test("published diagrams: a report begins with the culprit on its board, and draws few events", () => onScreen(PHONE, (page) => earlyCommit(page, verdicts)));
     await test("published diagrams: no line of the current event's label is veiled", () => onScreen(SMALL_PHONE, (page) => wrappedLabel(page, verdicts)));
+    await test("published diagrams: nor is a line of a lab's violation", () => onScreen(LAPTOP, wholeLabelInLabs));
+    await test("published diagrams: on a phone, a report has the time of its violation on the axis", () => onScreen(PHONE, (page) => axisOfReports(page, verdicts)));
     await test("published diagrams: times stay readable after a long outage", () => onScreen(PHONE, afterAnOutage));
 }

@@ -50,7 +50,7 @@ class LabHands {
         const pending = view.pending.find(({ record }) => record === packet);
         if (pending) return [labPending(view, pending), this.ofPending(pending)];
         const trip = exhibits[0].stage.trips.find(({ record }) => record === packet);
-        if (trip) return [labTrip(view, trip), this.ofTrip(trip)];
+        if (trip) return [labTrip(view, trip), [...this.ofTrip(trip), ...this.ofCutUnder(trip)]];
         this.thing = null;
         return undefined;
     }
@@ -99,6 +99,12 @@ class LabHands {
             move("Deliver now", (at) => ({ Delay: [id, at] })),
             move("Duplicate", () => ({ Duplicate: id })),
         ];
+    }
+
+    /** The cross of a packet that a cut has lost lies on the link, and takes the taps that are meant for that. @param {Trip} trip @returns {Offer[]} */
+    ofCutUnder({ from, to, lost }) {
+        const isCut = lost && this.lab.exhibits[0].stage.isCutOneWay([from, to]);
+        return isCut ? this.ofLink([Math.min(from, to), Math.max(from, to)]) : [];
     }
 
     /** @param {number} node @returns {Offer[]} */

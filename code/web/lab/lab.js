@@ -69,6 +69,7 @@ class Lab {
         this.time = new LabTime(this);
         this.editors = new LabEditors(this);
         this.verdicts = new LabVerdicts(this);
+        this.place = new LabPlace(this, address);
         const isShared = address !== null && !opened.trouble;
         this.challenges = new LabChallenges(this, isShared);
         this.build(root);
@@ -89,7 +90,7 @@ class Lab {
         fill(this.more,
             make("div", { class: "lab-foot" }, this.modes.row, button("Start again", () => this.startAgain(), { "data-key": "again" })),
             rest, time.steps, this.diagram.element, hands.eventRow, hands.packets, layers, verdicts.status, verdicts.list, verdicts.table, detail, challenges.list, share);
-        fill(root, this.screen, this.more, hands.menu.element);
+        fill(root, this.screen, this.place.offer, this.more, hands.menu.element);
         root.classList.add("lab-live");
         new ResizeObserver(() => {
             if (this.isWide === root.clientWidth >= LAB_WIDE) return;
@@ -107,6 +108,7 @@ class Lab {
     /** Lets the lab move when the reader arrives, or else shows its point. @param {boolean} isShared */
     open(isShared) {
         const { topic, time } = this;
+        if (isShared && this.place.named.at !== undefined) return this.returnTo(this.place.named);
         if (!isShared && topic?.story) {
             this.mode = "story";
             this.story.open();
@@ -126,6 +128,23 @@ class Lab {
         // Before its first event, a picture has nothing to show.
         time.reach(isShared ? 0 : time.opening());
         time.onArrival = () => (isShared ? this.playToViolation() : time.play());
+    }
+
+    /** Stands at the place that an address names. @param {LabPlace["named"]} place */
+    returnTo({ at = 0, mode, step = 0 }) {
+        const { topic, story, time, about } = this;
+        if (!topic) this.unfold(true);
+        if (mode === "story" && step < story.steps.length) {
+            this.mode = "story";
+            story.open();
+            story.turnTo(step);
+        }
+        if (mode === "predict" && about.asks) {
+            this.mode = "predict";
+            return this.refresh();
+        }
+        if (this.view.state.typed || this.view.pending.length > 0) return this.showPoint();
+        time.reach(at);
     }
 
     isUnfolded() {
@@ -162,7 +181,7 @@ class Lab {
         if (!this.ask(question)) return false;
         this.undone = [...this.undone.slice(-99), before];
         this.undoer.hidden = false;
-        this.link();
+        this.place.changed();
         return true;
     }
 
@@ -238,7 +257,7 @@ class Lab {
         this.ask({ Show: { state } });
         this.time.now = now;
         this.resume("keep");
-        this.link();
+        this.place.changed();
         this.undoer.hidden = this.undone.length === 0;
         this.keepFocus();
     }
@@ -268,19 +287,6 @@ class Lab {
         }
     }
 
-    /** Puts the state into the page's address. Browsers refuse more than a few new addresses a second. */
-    link() {
-        if (!this.hasAddress) return;
-        clearTimeout(this.linked);
-        // The mark survives a reload, but does not travel with the address.
-        this.linked = setTimeout(() => history.replaceState({ ...history.state, isOwnRun: this.challenges.borrowed.size === 0 }, "", this.address()), 200);
-    }
-
-    /** Returns the page's address with the lab's current state. */
-    address() {
-        return `${location.href.split("#")[0]}#lab=${this.view.address}`;
-    }
-
     /** Shows a run. The caller then moves the cursor. @param {View} view */
     show(view) {
         this.view = view;
@@ -303,12 +309,13 @@ class Lab {
         const times = [time.now <= this.stop() ? Math.min(time.now, this.failure()) : time.now, time.now];
         // Compared runs share one numbering of records, so only the time identifies the moment.
         this.tell(exhibits.map((exhibit, side) => exhibit.at(times[side], exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
+        this.place.moved();
         this.challenges.show();
         this.verdicts.show();
         this.fields.show();
         if (this.root.classList.contains("lab-covered")) return this.picture.curtain(Infinity);
         if (!this.isUnfolded()) return;
-        this.picture.curtain(time.isOver() ? Infinity : time.now);
+        this.picture.curtain(time.isOver() ? Infinity : time.now, time.shown);
         this.hands.show();
         const [violation, met] = [this.verdicts.violation(this.diagram.drawnSide), this.challenges.record()];
         const proof = JSON.stringify([violation?.name, met]);

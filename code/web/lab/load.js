@@ -33,12 +33,8 @@
         for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
     };
 
-    /** Scrolls instantly. Scrolling up takes two steps, because the menu bar only moves into place on the second. @param {number} by */
-    const go = (by) => {
-        scrollBy({ top: by < 0 ? by + 1 : by, behavior: "instant" });
-        if (by >= 0) return;
-        requestAnimationFrame(() => requestAnimationFrame(() => scrollBy({ top: -1, behavior: "instant" })));
-    };
+    /** @param {number} by */
+    const go = (by) => scrollBy({ top: by, behavior: "instant" });
 
     /** @param {HTMLElement} box */
     const open = async (box) => {
@@ -69,8 +65,6 @@
             else if (top > -1 && scrollY !== scrolled) scrollTo({ top: scrolled, behavior: "instant" });
             else if (within) go(Math.min(0, end() - innerHeight));
             else if (before < 100) go(end() - before);
-            // If the text above has shrunk since a link led here, mdBook has left its menu bar over the lab.
-            if (Number(document.getElementById("mdbook-menu-bar")?.getBoundingClientRect().top) > 1) go(-1);
         } catch (error) {
             // The static picture stays in place.
             box.classList.add("lab-still");

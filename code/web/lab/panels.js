@@ -63,7 +63,8 @@ class LabPanels {
 
     /** Shows the run with this seed. @param {number} seed */
     go(seed) {
-        this.lab.do({ Seed: Math.max(0, Math.floor(seed) || 0) });
+        if (seed > Number.MAX_SAFE_INTEGER) this.lab.say(`That seed is too large: the greatest is ${Number.MAX_SAFE_INTEGER}.`);
+        else this.lab.do({ Seed: Math.max(0, Math.floor(seed) || 0) });
     }
 
     seeded() {
@@ -174,7 +175,7 @@ class LabPanels {
             make(
                 "div",
                 { class: "lab-row" },
-                lab.hasAddress && button("Copy link", () => copy(lab.address())),
+                lab.hasAddress && button("Copy link", () => copy(lab.place.address())),
                 lab.root.dataset.chapter !== "own" && button("Copy terminal command", () => copy(command())),
                 button("SVG", save("svg", `${lab.name}.svg`)),
                 button("JSON", save("json", `${lab.name}.json`)),

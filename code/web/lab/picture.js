@@ -13,6 +13,8 @@
 class LabPicture {
     /** The number of pixels between an event and the note on it. */
     static #ABOVE_NOTE = 24;
+    /** The number of pixels that a line of text and its halo need below the baseline. */
+    static #DESCENT = 8;
 
     /** @param {Hands} hands */
     constructor(hands) {
@@ -58,6 +60,8 @@ class LabPicture {
         /** The veil over the events that have not happened yet, and its height in the picture. */
         this.veil = draw("rect", { class: "lab-curtain", x: -2, width: 9999, height: 99999 });
         this.veiled = -1;
+        /** The lines of the events' labels, each with its record and its lower edge. @type {{ record: number, bottom: number }[]} */
+        this.lines = [];
         /** The description of each record. @type {Map<number, string>} */
         this.words = new Map();
     }
@@ -74,6 +78,8 @@ class LabPicture {
         this.far = far;
         this.heights = picture.heights;
         this.words = new Map(picture.words);
+        const lines = picture.svg.matchAll(/<text (?![^>]*run-packet)[^>]*data-index="(\d+)"[^>]* y="([\d.]+)"/g);
+        this.lines = Array.from(lines, ([, record, y]) => ({ record: Number(record), bottom: Number(y) + LabPicture.#DESCENT }));
         this.open = new Set(pending.map(({ record }) => record));
         this.marked = this.proven = false;
         this.box.classList.remove("lab-past");
@@ -126,9 +132,11 @@ class LabPicture {
         }
     }
 
-    /** Veils what happens after this time, but nothing above `clear` pixels, and keeps the edge in view. @param {number} time */
-    curtain(time, clear = 0) {
+    /** Veils what happens after this time, and keeps the edge in view. @param {number} time @param {number} shown the number of records so far */
+    curtain(time, shown = 0) {
         const { heights, drawn, box, seen } = this;
+        // A label with several lines reaches below its event.
+        const clear = this.lines.reduce((lowest, { record, bottom }) => (record < shown ? Math.max(lowest, bottom) : lowest), 0);
         const next = heights.findIndex(([, at]) => at > time);
         const [above, before] = heights[(next < 0 ? heights.length : next) - 1] ?? [24, 0];
         const [below, after] = heights[next] ?? [above, Infinity];
@@ -154,7 +162,6 @@ class LabPicture {
         const { scrollTop, scrollHeight, clientHeight } = this.box;
         this.further.hidden = scrollHeight <= clientHeight + 8;
         const isAtEnd = scrollHeight - scrollTop - clientHeight <= 8;
-        this.further.classList.toggle("lab-at-end", isAtEnd);
         const says = isAtEnd ? "▴ Start" : "▾ Later";
         if (this.further.textContent !== says) fill(this.further, says);
     }

@@ -6,7 +6,7 @@
 function labFiles() {
     return {
         chapter: ["dom", "pace", "shapes", "unpack", "engine"],
-        lab: ["diagram.css", "picture", "diagram", "lettering", "stage", "run", "exhibit", "menu", "hands", "steps", "story", "modes", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "lab"],
+        lab: ["diagram.css", "picture", "diagram", "lettering", "stage", "run", "exhibit", "menu", "hands", "steps", "story", "modes", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "place", "lab"],
         program: ["program"],
         explorer: ["explorer.css", "explorer"],
         puzzle: ["explorer.css", "puzzle"],

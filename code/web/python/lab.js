@@ -67,6 +67,8 @@ class PythonLab extends Lab {
         if (trouble) throw new Error(trouble);
         const root = make("div", { class: "lab run", id: "lab", "data-lab": "python", "data-program": "" });
         fill(place, root);
+        // No address can contain the reader's code.
+        root.dataset.transient = "";
         return new PythonLab(root, /** @type {any} */ (engine), address);
     }
 
@@ -150,7 +152,4 @@ class PythonLab extends Lab {
         if (!this.awaitsBoard) pythonTry(ask, redraw);
         return this.board ?? [];
     }
-
-    /** Does nothing, because no address can contain the reader's code. @override */
-    link() {}
 }

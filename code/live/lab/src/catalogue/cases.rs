@@ -83,6 +83,7 @@ const MAP: Lab = Lab {
     menu: "until=1s",
     asks: asks::MAPS,
     style: |style| Style { label: calendar_label, ..style },
+    explains: in_calendar_words,
     goals: &[Goal {
         name: "map-split",
         says: "Cut the link, set the title at both of its ends, and heal it. Which title wins?",
@@ -97,14 +98,20 @@ const MAP: Lab = Lab {
 
 /// Labels a request, packet or indication of a map with the titles and times that the lab's calendars show.
 fn calendar_label(text: &str) -> String {
-    let mut key = "";
+    shared_label(&in_calendar_words(text))
+}
+
+/// Replaces each quoted value by a title or a time, according to the last key before it, or else the first key in the text.
+fn in_calendar_words(text: &str) -> String {
+    let is_key = |part: &&str| matches!(*part, "title" | "time");
+    let mut key = text.split('"').find(is_key).unwrap_or_default();
     let parts = text.split('"').map(|part| {
-        if matches!(part, "title" | "time") {
+        if is_key(&part) {
             key = part;
         }
         worded(key, part).unwrap_or_else(|| part.to_string())
     });
-    shared_label(&parts.collect::<Vec<_>>().join("\""))
+    parts.collect::<Vec<_>>().join("\"")
 }
 
 /// Returns the title or time for a value such as `a1`, like `worded` in `/code/web/lab/topics/map-crdt.js`.

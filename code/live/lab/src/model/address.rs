@@ -16,7 +16,9 @@ impl State {
 
     /// Reads the text that [`address`](State::address) returns. The error explains any other text.
     pub fn from_address(address: &str, chapter: &Chapter) -> Result<State, String> {
-        let (_, code) = address.split_once(':').ok_or("it names no lab")?;
+        let (_, rest) = address.split_once(':').ok_or("it names no lab")?;
+        // A page adds the reader's place in the run, such as `&at=2390000000`.
+        let code = rest.split_once('&').map_or(rest, |(code, _place)| code);
         let bytes =
             URL_SAFE_NO_PAD.decode(code).map_err(|_| "it is truncated or has been altered")?;
         let text = String::from_utf8(bytes).map_err(|_| "it is truncated or has been altered")?;

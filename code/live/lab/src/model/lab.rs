@@ -49,6 +49,8 @@ pub struct Lab {
     pub board: Option<Board>,
     /// Adapts the style of its scenarios.
     pub style: fn(Style) -> Style,
+    /// Rewrites the explanation of a violation with the values that the lab's pictures show.
+    pub explains: fn(&str) -> String,
     /// Whether a record is left out of the diagram.
     pub hides: fn(&What<Text>) -> bool,
     /// Whether readers type the requests, as in a shared text.
@@ -93,6 +95,7 @@ impl Lab {
         has_clocks: false,
         board: None,
         style: |style| style,
+        explains: str::to_string,
         hides: |_| false,
         typed: false,
         goals: &[],

@@ -78,7 +78,7 @@ pub(crate) fn judged(
                     style.as_drawn(&violation.explanation)
                 } else {
                     with_nodes(
-                        &style.as_drawn(&in_words(&violation.explanation)),
+                        &style.as_drawn(&in_words(&(lab.explains)(&violation.explanation))),
                         &played.trace,
                         style,
                     )
