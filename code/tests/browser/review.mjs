@@ -284,7 +284,7 @@ export async function testReview({ open, test, each, barriers }) {
         assert.deepEqual((await remembered(page)).begun, {});
     });
 
-    await test("review: a card leads to its paragraph and to its live picture", async () => {
+    await test("review: a card leads to its section and to its live picture", async () => {
         const { page } = await open("ch03-time/3.2-clock-synchronisation");
         await page.getByLabel("I have read this section").check();
         await visit(page, "review");
@@ -295,7 +295,7 @@ export async function testReview({ open, test, each, barriers }) {
             const { top, bottom } = one.getBoundingClientRect();
             return one.textContent?.includes("The client sends a request at time") && top > 0 && bottom < innerHeight;
         }));
-        assert.ok(inSight && paragraph.includes(":~:text=The%20client%20sends"), paragraph);
+        assert.ok(inSight && paragraph.endsWith("#estimating-the-skew"), paragraph);
         await page.goto("about:blank");
         await page.goto(lab);
         await page.locator("#lab-clock-sync.lab-live").waitFor();
@@ -448,7 +448,7 @@ export async function testReview({ open, test, each, barriers }) {
         const broken = [
             [text.slice(0, text.length / 2), /not saved by this page, or it is damaged/],
             ["[1, 2]", /not saved by this page\. Nothing/],
-            [JSON.stringify({ ...file, version: 2 }), /version 2, and this copy of the notebook reads version 1 only/],
+            [JSON.stringify({ ...file, version: 3 }), /version 3, and this copy of the notebook reads versions 1 and 2 only/],
             [JSON.stringify({ ...file, read: { [LESSON]: "yesterday" } }), /read, "ch01.*this is not a time: "yesterday"/],
             [JSON.stringify({ ...file, cards: { [id]: { ...file.cards[id], due: "soon" } } }), /cards, ".*this is not the state of a question/],
         ];

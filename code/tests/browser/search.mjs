@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { inView } from "./editor-hands.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -69,6 +70,16 @@ const TESTS = {
         for (const [{ address }, sections] of pages) {
             const html = readFileSync(join(folder, address), "utf8");
             assert.deepEqual(sections.map(([id]) => id).filter((id) => id && !html.includes(` id="${id}"`)), [], address);
+        }
+    },
+    async "unfolds a hit that is beyond the course"(page) {
+        const glossary = page.url();
+        await page.evaluate(() => localStorage.setItem("notebook-course-only", "true"));
+        for (const [query, lesson] of [["sloppy quorum", "ch05"], ["May the client reuse number", "ch01"]]) {
+            await page.goto(glossary);
+            const address = (await ask(page, query)).find((result) => result.startsWith(lesson)) ?? "";
+            await page.goto(new URL(address, glossary).href);
+            await inView(page.locator("main :is(p, li, summary)", { hasText: query }).filter({ visible: true }).first());
         }
     },
     async "opens a result with Enter, and is still there after Back"(page) {

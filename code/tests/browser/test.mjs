@@ -34,12 +34,14 @@ import { testPublished, testPublishedPython } from "./published.mjs";
 import { testServedPython } from "./python.mjs";
 import { testReview } from "./review.mjs";
 import { testServedRuns } from "./served-runs.mjs";
+import { testSlips } from "./slips.mjs";
 import { editorIn, testSnippets } from "./snippets.mjs";
 import { isInPart, sweep } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
 import { testTypography } from "./typography.mjs";
 import { PATIENCE } from "./visitor.mjs";
+import { testWork } from "./work.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
@@ -404,7 +406,7 @@ const AREAS = {
     async pages() {
         server ??= await serve();
         await testEditions();
-        await together(testReview, testDesign, testReading, testKeyboard, testPrinting, testLectures, testAlgorithms, testFigures, testTypography, testTimestamps);
+        await together(testReview, testDesign, testReading, testKeyboard, testPrinting, testLectures, testAlgorithms, testFigures, testTypography, testTimestamps, testWork, testSlips);
         // A check of the editor's scroll position has failed beside other tests on a busy machine.
         await testEditor(tools);
         // These come late, since the server compiles the crate meanwhile, and alone, since it limits a program's wall time.

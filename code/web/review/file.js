@@ -4,9 +4,12 @@
 /** The marker that identifies a progress file. */
 const REVIEW_FILE = "progress in Distributed Systems, runnable";
 
-/** Serialises all progress that the browser has stored. @param {Progress} progress @param {Record<string, string[]>} challenges @param {PythonDraft[]} drafts */
-function reviewSaved(progress, challenges, drafts) {
-    return `${JSON.stringify({ what: REVIEW_FILE, ...progress, challenges, drafts }, null, 1)}\n`;
+/** The version of the file. Version 1 lacks the parts of `Work`. */
+const REVIEW_VERSION = 2;
+
+/** Serialises all that the browser has stored. @param {Progress} progress @param {Work & { challenges: Record<string, string[]>, drafts: PythonDraft[] }} rest */
+function reviewSaved(progress, rest) {
+    return `${JSON.stringify({ what: REVIEW_FILE, ...progress, version: REVIEW_VERSION, ...rest }, null, 1)}\n`;
 }
 
 /** Decodes a file in UTF-8, or in UTF-16 as PowerShell writes it. @param {Uint8Array} bytes */
@@ -19,7 +22,7 @@ function reviewText(bytes) {
 /**
  * Parses a progress file. Throws a descriptive error if it is invalid.
  * @param {string} text
- * @returns {{ progress: Progress, challenges: Record<string, string[]>, drafts: unknown }}
+ * @returns {{ progress: Progress, challenges: Record<string, string[]>, drafts: object, work: Work }}
  */
 function reviewRead(text) {
     /** @type {any} */
@@ -30,8 +33,9 @@ function reviewRead(text) {
         throw new Error("it was not saved by this page, or it is damaged");
     }
     if (file?.what !== REVIEW_FILE) throw new Error("it was not saved by this page");
-    if (file.version !== 1) {
-        throw new Error(`it has the version ${JSON.stringify(file.version)}, and this copy of the notebook reads version 1 only`);
+    if (file.version === 1) file = { begun: {}, ...file, rust: {}, places: {}, settings: {} };
+    else if (file.version !== REVIEW_VERSION) {
+        throw new Error(`it has the version ${JSON.stringify(file.version)}, and this copy of the notebook reads versions 1 and 2 only`);
     }
     const isTime = (/** @type {unknown} */ it) => Number.isFinite(it) && !Number.isNaN(new Date(Number(it)).getTime());
     const isDate = (/** @type {unknown} */ it) => typeof it === "string" && !Number.isNaN(Date.parse(it));
@@ -40,7 +44,11 @@ function reviewRead(text) {
     const parts = [
         ["read", "a time", isTime],
         ["solved", "a page and a time", (it) => isText(it?.page) && isTime(it.at)],
+        ["begun", "a list of headings and a duration", (it) => Array.isArray(it?.seen) && it.seen.every(isText) && Number.isFinite(it.spent)],
         ["labs", "a page", isText],
+        ["rust", "a draft", (it) => isText(it?.text) && isText(it.original ?? "")],
+        ["places", "an address", isText],
+        ["settings", "a text", isText],
         ["challenges", "a list of names", (it) => Array.isArray(it) && it.every(isText)],
         ["cards", "the state of a question", (it) => isDate(it?.due) && isTime(it.first) && (it.last_review === undefined || isDate(it.last_review))
             && ["stability", "difficulty", "scheduled_days", "elapsed_days", "learning_steps", "reps", "lapses", "state"].every((name) => Number.isFinite(it[name]) && it[name] >= 0)],
@@ -51,10 +59,10 @@ function reviewRead(text) {
         const wrong = Object.entries(found).find(([, value]) => !is(value));
         if (wrong) throw new Error(`${part}, ${JSON.stringify(wrong[0])}: this is not ${wanted}: ${JSON.stringify(wrong[1])?.slice(0, 80)}`);
     }
-    const { read, solved, labs, cards, challenges, last } = file;
+    const { read, begun, solved, labs, cards, challenges, last, rust, places, settings } = file;
     const isPlace = last === null || (isText(last?.page) && isText(last.id) && isText(last.title) && isTime(last.at));
     if (!isPlace) throw new Error(`last: this is not a place in the notebook: ${JSON.stringify(last)?.slice(0, 80)}`);
-    return { progress: { version: 1, read, begun: {}, solved, labs, cards, last, next: 0 }, challenges, drafts: file.drafts ?? [] };
+    return { progress: { version: 1, read, begun, solved, labs, cards, last, next: 0 }, challenges, drafts: file.drafts ?? [], work: { rust, places, settings } };
 }
 
 /**
@@ -65,6 +73,10 @@ function reviewRead(text) {
 function reviewMerge(here, there, now) {
     const trusted = (/** @type {number} */ time) => (time <= now + REVIEW_SKEW ? time : 0);
     here.read = { ...there.read, ...here.read };
+    for (const [page, { seen, spent }] of Object.entries(there.begun)) {
+        const own = here.begun[page] ?? { seen, spent };
+        if (!(page in here.read)) here.begun[page] = { seen: [...new Set([...own.seen, ...seen])], spent: Math.max(own.spent, spent) };
+    }
     here.solved = { ...there.solved, ...here.solved };
     here.labs = { ...there.labs, ...here.labs };
     const asked = (/** @type {Known | undefined} */ known) => (known ? trusted(Date.parse(known.last_review ?? "")) : -1);

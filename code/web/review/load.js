@@ -4,7 +4,7 @@
 (() => {
     const box = document.getElementById("review-cards");
     if (!box || location.pathname.endsWith("/print.html")) return;
-    const files = ["lab/dom", "lab/unpack", "lab/engine", "bundles/cards", "review/fsrs", "review/schedule", "review/fresh-raft", "review/fresh", "python/drafts", "review/file", "review/review"];
+    const files = ["lab/dom", "lab/unpack", "lab/engine", "bundles/cards", "review/fsrs", "review/schedule", "review/fresh-raft", "review/fresh", "python/drafts", "review/stored-work", "review/file", "review/file-buttons", "review/review"];
     for (const file of ["lab/lab", "review/review"]) {
         const style = document.createElement("link");
         style.rel = "stylesheet";

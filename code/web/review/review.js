@@ -21,6 +21,8 @@ class Review {
         this.timer = 0;
         /** The state of the current question when it was asked, as JSON. @type {string | undefined} */
         this.before = undefined;
+        /** The questions that the reader has put off until the next visit. @type {Set<string>} */
+        this.postponed = new Set();
         this.keeping = make("div", { class: "review-keeping" });
         /** The chapter that the reader has picked, until its questions are answered. @type {string | null} */
         this.chapter = null;
@@ -29,7 +31,9 @@ class Review {
         this.lectures = typeof notebookLectures === "undefined" ? undefined : notebookLectures;
         const choice = make("p", {}, this.lectures?.control("Only the lectures: leave out the questions that go beyond the course"));
         addEventListener("notebook-lectures", () => this.go());
-        fill(root, this.box, this.message, this.chapters, choice, this.keeping, this.footer());
+        this.file = new ReviewFile({ onLoad: () => void this.go(), onDelete: () => this.startAgain() });
+        fill(root, this.box, this.message, this.chapters, choice, this.keeping, this.file.element);
+        this.ignoreSecondClicks(root);
         addEventListener("notebook-progress", () => this.showKeeping());
         this.showKeeping();
         // A reader comes back to a page that was left open.
@@ -37,6 +41,18 @@ class Review {
         // This comes before mdBook's handler.
         addEventListener("keydown", (event) => this.press(event), true);
         void this.go();
+    }
+
+    /** After a click, another button may lie under the pointer, which the second half of a double click must not press. @param {HTMLElement} root */
+    ignoreSecondClicks(root) {
+        let hasPressedButton = false;
+        addEventListener("click", (event) => {
+            const isButton = event.target instanceof Element && root.contains(event.target.closest("button"));
+            if (event.detail < 2) hasPressedButton = isButton;
+            if (event.detail < 2 || !hasPressedButton) return;
+            event.preventDefault();
+            event.stopPropagation();
+        }, true);
     }
 
     /** Lets the keys 1 to 4 grade an answer, and keeps the arrow keys from turning the page during a question. @param {KeyboardEvent} event */
@@ -50,7 +66,7 @@ class Review {
 
     /** The questions that the reader wants to be asked. The others keep their progress. */
     get items() {
-        return this.all.filter(({ card }) => !(this.lectures?.isOn() && card?.beyond));
+        return this.all.filter(({ id, card }) => !this.postponed.has(id) && !(this.lectures?.isOn() && card?.beyond));
     }
 
     /** Says if the progress is not stored, and reminds the reader to save it if it is. */
@@ -60,7 +76,7 @@ class Review {
             : "";
         // A button that is replaced loses the focus.
         if ((this.keeping.firstChild?.textContent ?? "") === text) return;
-        fill(this.keeping, text !== "" && make("p", {}, text), notebookProgress.needsSaving() && button("Save a copy", () => this.save()));
+        fill(this.keeping, text !== "" && make("p", {}, text), notebookProgress.needsSaving() && button("Save a copy", () => fill(this.message, this.file.save())));
     }
 
     /** Asks the next question, or says when there will be one. */
@@ -169,8 +185,14 @@ class Review {
         } catch (error) {
             if (!left.isConnected) return;
             const why = error instanceof Error ? error.message : String(error);
-            fill(this.box, left, make("p", {}, `The run for this question could not be generated: ${why}.`), button("Ask me another time", () => this.answer(item, 3)));
+            fill(this.box, left, make("p", {}, `The run for this question could not be generated: ${why}.`), button("Ask me another time", () => this.postpone(item)));
         }
+    }
+
+    /** Goes on without grading a question. @param {Item} item */
+    postpone({ id }) {
+        this.postponed.add(id);
+        void this.go();
     }
 
     /** @param {Node} left @param {Item} item @param {Fresh} fresh @param {Task} task */
@@ -236,53 +258,9 @@ class Review {
         void this.go();
     }
 
-    /** Creates the footer for exporting, importing and deleting progress. */
-    footer() {
-        const file = make("input", { type: "file", accept: ".json,application/json", hidden: true, "aria-label": "File with your progress", change: () => this.load(file) });
-        const say = (/** @type {string} */ text) => fill(this.message, text);
-        const forget = () => {
-            if (!confirm("Delete the record of the sections you have read, the exercises you have solved and your answers in the review?")) return;
-            notebookProgress.set((progress) => Object.assign(progress, notebookProgress.nothing()));
-            this.asked = 0;
-            this.chapter = null;
-            say("Your progress has been deleted, except for the challenges that you have solved in the live labs, and your drafts in Python.");
-            void this.go();
-        };
-        return make("details", { class: "review-file" },
-            make("summary", {}, "Your progress as a file"),
-            make("p", {}, "What you have read, solved, answered and written in Python stays in this browser, and is sent nowhere. With a file you can take it to another browser."),
-            make("p", {}, "The notebook asks your browser to keep it, but the browser may refuse. The progress also belongs to this address: at another one, even if only the port differs, the notebook starts empty until you load the file there."),
-            make("div", { class: "review-row" },
-                button("Save to a file", () => this.save()),
-                button("Load from a file", () => file.click()),
-                button("Delete my progress", forget)),
-            file);
-    }
-
-    save() {
-        const text = reviewSaved(notebookProgress.get(), notebookProgress.challenges(), pythonDrafts.all().map(({ draft }) => draft));
-        const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
-        make("a", { href, download: "notebook-progress.json" }).click();
-        setTimeout(() => URL.revokeObjectURL(href), 60_000);
-        notebookProgress.noteSaved();
-        fill(this.message, "Your browser has saved the file notebook-progress.json.");
-    }
-
-    /** @param {HTMLInputElement} input */
-    async load(input) {
-        const [file] = input.files ?? [];
-        if (!file) return;
-        try {
-            const { progress, challenges, drafts } = reviewRead(reviewText(new Uint8Array(await file.arrayBuffer())));
-            pythonDrafts.merge(drafts);
-            notebookProgress.set((here) => reviewMerge(here, progress, Date.now()));
-            notebookProgress.protect();
-            notebookProgress.meet(challenges);
-            fill(this.message, `${file.name} is loaded: ${Object.keys(progress.read).length} sections read, ${Object.keys(progress.solved).length} exercises solved, ${Object.keys(progress.cards).length} questions answered.`);
-            void this.go();
-        } catch (error) {
-            fill(this.message, `${file.name} cannot be loaded: ${error instanceof Error ? error.message : error}. Nothing was changed.`);
-        }
-        input.value = "";
+    startAgain() {
+        this.asked = 0;
+        this.chapter = null;
+        void this.go();
     }
 }

@@ -119,9 +119,15 @@ const notebookLectures = (() => {
         // The address of an editor names no element.
         if (hash.startsWith("#edit=")) return unfolders.forEach((unfold) => unfold());
         const target = document.getElementById(new URLSearchParams(`id=${hash.slice(1)}`).get("id") ?? "");
+        if (target && unfoldAround(target)) target.scrollIntoView();
+    }
+
+    /** Unfolds whatever hides an element, and returns whether there was anything. @param {Element} target */
+    function unfoldAround(target) {
         const around = [...unfolders].filter(([part]) => part.contains(target));
         for (const [, unfold] of around) unfold();
-        if (around.length > 0) target?.scrollIntoView();
+        target.closest("details.beyond-course")?.classList.add("beyond-sought");
+        return around.length > 0;
     }
 
     /** Adds the buttons, the first time that the switch is on. @param {Element} page */
@@ -159,4 +165,5 @@ const notebookLectures = (() => {
         reveal(location.hash);
     });
     addEventListener("hashchange", () => reveal(location.hash));
+    main.addEventListener("notebook-reveal", ({ target }) => target instanceof Element && unfoldAround(target));
 })();

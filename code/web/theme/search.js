@@ -7,14 +7,37 @@
     /** Returns the fragment that leads to the fold with this question. @param {string} question */
     const anchor = (question) => `#question-${encodeURIComponent(question.replace(/^Exercise \d+:|[^\p{L}\d]/gu, ""))}`;
 
-    const openQuestion = () => {
-        if (!location.hash.startsWith("#question-")) return;
-        const summary = [...document.querySelectorAll("summary")].find((it) => anchor(it.textContent ?? "") === location.hash);
-        for (let fold = summary?.closest("details"); fold; fold = fold.parentElement?.closest("details")) fold.open = true;
-        summary?.focus();
+    /** Returns the parts of the page from a heading to the next one. @param {Element} heading */
+    const sectionOf = (heading) => {
+        const blocks = [...document.querySelectorAll("main :is(h1, h2, h3, h4, h5, h6, p, li, tr, summary, pre)")];
+        const rest = blocks.slice(blocks.indexOf(heading) + 1);
+        const end = rest.findIndex((block) => /^H\d$/.test(block.tagName));
+        return [heading, ...(end < 0 ? rest : rest.slice(0, end))];
     };
-    addEventListener("load", openQuestion);
-    addEventListener("hashchange", openQuestion);
+
+    /** Returns what a result leads to: a question, or the part of a section that has most of the words. */
+    const hit = () => {
+        if (location.hash.startsWith("#question-")) return [...document.querySelectorAll("summary")].find((summary) => anchor(summary.textContent ?? "") === location.hash);
+        const words = new URLSearchParams(location.search).get("highlight")?.toLowerCase().split(" ");
+        const heading = location.hash.length > 1 ? document.querySelector("main :target")?.closest("h1, h2, h3, h4, h5, h6") : document.querySelector("main h1");
+        if (!words || !heading) return undefined;
+        const count = (/** @type {Element} */ block) => words.filter((word) => block.textContent?.toLowerCase().includes(word)).length;
+        // Of equal hits, one that is in view spares the reader an open solution.
+        const isInView = (/** @type {Element} */ block) => Number(block.checkVisibility());
+        return sectionOf(heading).toSorted((one, other) => count(other) - count(one) || isInView(other) - isInView(one))[0];
+    };
+
+    const unfoldHit = () => {
+        const found = hit();
+        if (!found || (found.checkVisibility() && !found.matches("summary"))) return;
+        for (let fold = found.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+        // lectures.js unfolds what is beyond the course.
+        found.dispatchEvent(new Event("notebook-reveal", { bubbles: true }));
+        found.scrollIntoView({ block: "center", behavior: "instant" });
+        if (found instanceof HTMLElement) found.focus();
+    };
+    addEventListener("load", unfoldHit);
+    addEventListener("hashchange", unfoldHit);
 
     const [bar, header, list] = ["searchbar", "searchresults-header", "searchresults"].map((name) => document.getElementById(`mdbook-${name}`));
     if (!("elasticlunr" in window) || !(bar instanceof HTMLInputElement) || !header || !list) return;
