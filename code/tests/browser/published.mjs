@@ -11,6 +11,7 @@ import { testEditing, testEditingUnderMdbook, visitor } from "./editing.mjs";
 import { serveFiles } from "./judged-edits.mjs";
 import { testLegibility } from "./legibility.mjs";
 import { testPageJudge } from "./page-judge.mjs";
+import { testPlaygroundFaults } from "./playground-faults.mjs";
 import { editorIn } from "./snippets.mjs";
 import { testPython } from "./python.mjs";
 import { testReports } from "./reports.mjs";
@@ -69,6 +70,7 @@ export async function testPublished({ root, all, browser, test }) {
     above.stop();
     const site = await serveFiles(folder);
     await testLegibility({ browser, folder, test, url: site.url });
+    await testPlaygroundFaults({ browser, test, url: site.url });
     const playground = await startPlayground(join(folder, "../playground/stand-in"), join(root, "code/Cargo.lock"));
     const context = await browser.newContext();
     // The stand-in has its own limit. On a busy machine, the page's limit in wall time would expire before it.
