@@ -22,12 +22,12 @@ pub fn limit_children(largest_file: u64) {
 
 /// Lets this process compute for this many more seconds. Then the system ends it.
 pub fn allow(seconds: u64) {
-    system::limit_time(used().as_secs() + seconds + 1, true);
+    system::allow(seconds, true);
 }
 
 /// Like [`allow`], but never lowers the limit, because another thread may need it.
 pub fn allow_at_least(seconds: u64) {
-    system::limit_time(used().as_secs() + seconds + 1, false);
+    system::allow(seconds, false);
 }
 
 /// Returns the processor time that all threads of this process have used. On Windows, it is wall time.
@@ -58,7 +58,8 @@ mod system {
 
     pub(crate) fn limit_memory(_: u64) {}
     pub(crate) fn limit_children(_: u64) {}
-    pub(crate) fn limit_time(_: u64, _: bool) {}
+    /// WebAssembly calls this too, and would panic if it read a clock.
+    pub(crate) fn allow(_: u64, _: bool) {}
     pub(crate) fn adopt_orphans() {}
     pub(crate) fn kill_group(_: u32) {}
 

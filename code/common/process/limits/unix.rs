@@ -38,7 +38,8 @@ fn limit(resource: Resource, amount: u64) {
     let _ = setrlimit(resource, Rlimit { current: Some(amount), maximum: Some(amount) });
 }
 
-pub(crate) fn limit_time(seconds: u64, may_lower: bool) {
+pub(crate) fn allow(more_seconds: u64, may_lower: bool) {
+    let seconds = used().as_secs() + more_seconds + 1;
     let old = getrlimit(Resource::Cpu);
     if may_lower || old.current.is_none_or(|current| current < seconds) {
         let _ = setrlimit(Resource::Cpu, Rlimit { current: Some(seconds), ..old });
