@@ -9,6 +9,7 @@ use crate::verdict::task::{Answer, Cause, Shown};
 use distsys::draw::explanation::with_nodes;
 use distsys::draw::story::Story;
 use distsys::draw::{Layers, Style, svg, terminal, terminal_lines, transcript};
+use distsys::facts::{Fact, FactValue};
 use distsys::layer::MILLIS;
 use distsys::scenarios::{Guarantee, Report, Run, Scenario};
 use distsys::sim::Move;
@@ -114,9 +115,15 @@ pub fn most_telling<'a>(
             |it: &Guarantee| it.kind == Kind::Liveness && ![ANSWERS, LEADS].contains(it);
         return report.violations().find(|(it, _)| is_of_service(it)).or(Some(own));
     }
-    // If no node leads although nothing goes wrong, that says more than a violation without events.
-    let simpler = broken(LEADS.name).filter(|_| own.1.records.is_empty());
+    // If no node even stands for election although nothing goes wrong, that says more than a violation without events.
+    let simpler = broken(LEADS.name).filter(|_| own.1.records.is_empty() && !has_election(report));
     Some((own.0, simpler.unwrap_or(own).1))
+}
+
+fn has_election(report: &Report) -> bool {
+    let stands = |fact: &Fact| matches!(&fact.value, FactValue::Text(role) if role == "candidate");
+    let mut records = report.trace.records.iter();
+    records.any(|record| matches!(&record.what, What::Facts { facts } if facts.iter().any(stands)))
 }
 
 pub(crate) const AT_REST: &str = "In the end, no packet is in flight and no timer is set.";
