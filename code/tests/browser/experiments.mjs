@@ -72,7 +72,7 @@ async function guiltyChange(tools) {
     await inView(box.getByRole("button", { name: OFFER }));
     await awaited(box, OFFER);
     const said = await verdict.innerText();
-    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself\\. The rest of your edit passes[^]*alone pass[^]*original\\s+B delivers bravo`));
+    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself\\. The rest of your edit passes[^]*together pass[^]*original\\s+B delivers bravo`));
     assert.doesNotMatch(said, /\*sent|was recorded/);
     await inView(box.locator(".report-experiment b"));
     await box.locator(".run-view:visible").getByText("As the code has it").click();
@@ -195,6 +195,9 @@ async function grouping({ page, programs }) {
     assert.deepEqual(await sizes(["        while let", "        if true {\n        while let"], ["+= 1;\n        }", "+= 1;\n        }\n        }"]), [2]);
     assert.deepEqual(await sizes(["self.last_sent[to] += 1", "self.last_sent[to] += 2"], ["(msg, self.last_sent[to])", "(msg, 0)"]), [1, 1], "neighbours");
     assert.deepEqual(await sizes(["        while let", '        println!("a");\n        if let']), [1, 1], "a print");
+    const insert = "self.buffer.insert((from, number), msg);";
+    assert.deepEqual(await sizes([insert, 'println!("{:?}", self.buffer.get(&(from, number)));']), [1, 1], "a print in the place of a line");
+    assert.deepEqual(await sizes([insert, "drop(msg);\n        dbg!(number);"]), [1, 1], "a print beside a rewritten line");
     assert.deepEqual(await sizes(["        while let", "        if number > 9 {\n            return;\n        }\n        while let"]), [1], "a new block");
     assert.deepEqual(await sizes(["        self.last_sent[to] += 1;", "/*\n        self.last_sent[to] += 1;\n*/"]), [2], "a block comment");
     assert.deepEqual(await sizes(["self.last_sent[to] += 1;", "// One more.\n\n        self.last_sent[to]\n            += 1;"]), [], "comments and line breaks");
@@ -204,7 +207,7 @@ async function grouping({ page, programs }) {
 function randomEdits() {
     const scripts = ["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map(source).join("\n");
     const [SourceEdit, PartialEdit] = runInNewContext(`${scripts}\n[SourceEdit, PartialEdit]`, { TextDecoder, TextEncoder });
-    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {"];
+    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {", "dbg!(1);"];
     let seed = 1;
     const below = (limit) => (seed = (seed * 48271) % 0x7fffffff) % limit;
     const some = (most) => Array.from({ length: below(most) }, () => lines[below(lines.length)]);
@@ -242,7 +245,14 @@ async function neighbours(tools) {
     assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^The guilty change is at ${await placeOf(box, "Clock(0)")}\\.`));
     const without = await ran(tools, "quorum", inQuorum([`self.clock += 1;\n                ${store}`, "self.clock += 2;"]));
     await awaited(without, OFFER);
+    assert.match(await without.locator(".report-experiment").innerText(), /^The guilty change is at read_write\.rs:\d+ \(deleted\)\./);
     assert.match(await without.locator(".report-contrast [data-side=original]").first().innerText(), /^original\s+\w stores/);
+}
+
+async function severalLines(tools) {
+    const box = await ran(tools, "fifo_link", inFifo(["self.last_sent[to] += 1;", "self.last_sent[to] +=\n            2;"]));
+    const first = (await codeOf(box)).split("self.last_sent[to] +=")[0].split("\n").length;
+    assert.match(await box.locator(".report-hunk").innerText(), new RegExp(`^You have changed fifo.rs:${first}–${first + 1},`));
 }
 
 async function guiltyPrint(tools) {
@@ -277,6 +287,7 @@ export const EXPERIMENTS = {
     "any passages of any edit can be undone": randomEdits,
     "changes on neighbouring lines are tried apart, and effects are told in their order": neighbours,
     [sweep("a print can be the guilty change")]: guiltyPrint,
+    [sweep("a change of several lines is named with all of them")]: severalLines,
     [sweep("two mistakes are both named")]: twoMistakes,
     [sweep("the first link of an endless loop leads to the change")]: endlessLoop,
     [sweep("a fixed election timeout is said to split the votes")]: splitVotes,

@@ -86,7 +86,7 @@ async function olderAndDamagedFiles({ open }) {
     const { page } = await open("review");
     const released = await readFile(new URL("progress-version-1.json", import.meta.url));
     await load(page, released.subarray(0, 200), "it is damaged");
-    await load(page, released, "1 sections read, 1 exercises solved, 1 questions answered, 1 drafts");
+    await load(page, released, "1 section read, 1 exercise solved, 1 question answered, 1 draft,");
     const stored = await page.evaluate("JSON.stringify(localStorage)");
     const withDraft = { ...JSON.parse(released), version: 2, rust: { "edit a.rs": { text: "a" } }, places: {}, settings: {}, drafts: [7] };
     await load(page, Buffer.from(JSON.stringify(withDraft)), "Nothing was changed");
@@ -105,6 +105,7 @@ async function editedLink({ open }) {
     assert.match(await box.locator(".program-notice").innerText(), /only this page's address has this edit/);
     await page.reload();
     assert.match(await codeOf(box), /further/);
+    assert.match(await box.locator(".program-notice").innerText(), /only this page's address has this edit/);
     assert.match(await codeOf(await visit(page, `${FIFO}.html#edit=fifo_link`)), /mine/);
 }
 

@@ -26,9 +26,15 @@ class ChangeList {
         for (const [place, hunk] of hunks.entries()) {
             const isSameChange = isRewritten || changes.some((change) => change.includes(hunk) && change.includes(hunks[place - 1]));
             const last = hunk.passage.follows && isSameChange ? joined.pop() : undefined;
-            joined.push(last ? { ...last, removed: [...last.removed, ...hunk.removed], added: [...last.added, ...hunk.added] } : hunk);
+            joined.push(last ? ChangeList.#continued(last, hunk) : hunk);
         }
         return joined;
+    }
+
+    /** @param {SourceHunk} first @param {SourceHunk} next @returns {SourceHunk} */
+    static #continued(first, { place, removed, added }) {
+        const last = place.last ?? first.place.last;
+        return { ...first, place: { ...first.place, last }, removed: [...first.removed, ...removed], added: [...first.added, ...added] };
     }
 
     /** @param {SourceHunk} hunk @param {(place: CodePlace) => void} goTo */

@@ -7,8 +7,12 @@ class ChangeExperiment {
     static #MOST_TRIALS = 4;
     /** The number of a trial's passages that are named. */
     static #MOST_NAMED = 4;
-    /** The verbs for one passage and for several. */
-    static #RESULTS = { fails: ["fails", "fail"], passes: ["passes", "pass"], invalid: ["does not compile", "do not compile"] };
+    /** The words for one passage and for several. */
+    static #RESULTS = {
+        fails: ["alone fails", "together fail"],
+        passes: ["alone passes", "together pass"],
+        invalid: ["alone does not compile", "together do not compile"],
+    };
 
     element = make("div", { class: "report-experiment", tabIndex: -1 });
     #program;
@@ -137,14 +141,17 @@ class ChangeExperiment {
 
     #results() {
         const { trials } = this.#search;
-        const parts = trials.flatMap(({ hunks, result }, index) => [index > 0 && "; ", ...this.#links(hunks), ` alone ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}`]);
-        return trials.length > 0 && make("p", { class: "report-prose report-trials" }, "Trials: ", ...parts, ".");
+        const rows = trials.map(({ hunks, result }, index) => make("div", {}, `Trial ${index + 1}: `, ...this.#links(hunks), ` ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}.`));
+        return rows.length > 0 && make("div", { class: "report-prose report-trials" }, ...rows);
     }
 
     /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
     #links(hunks) {
         const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
-        const links = inOrder.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place }) => VerdictReport.link(place, this.#actions.goTo));
+        const links = inOrder.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place, added }) => {
+            // A deleted line has the number of the line that follows it.
+            return make("span", {}, VerdictReport.link(place, this.#actions.goTo), added.length === 0 && " (deleted)");
+        });
         const all = hunks.length > links.length ? [...links, `${hunks.length - links.length} more`] : links;
         return all.flatMap((link, index) => (index === 0 ? [link] : [index === all.length - 1 ? " and " : ", ", link]));
     }

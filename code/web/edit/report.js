@@ -230,8 +230,10 @@ class VerdictReport {
         return make("details", { open }, make("summary", {}, title), content);
     }
 
-    /** Creates a link to a line of the editor. @param {CodePlace} place @param {(place: CodePlace) => void} goTo */
+    /** Creates a link to one or more lines of the editor. @param {CodePlace & { last?: number }} place @param {(place: CodePlace) => void} goTo */
     static link(place, goTo) {
-        return button(place.tab ? `${place.tab}:${place.line}` : `line ${place.line}`, () => goTo(place), { class: "report-place" });
+        const { tab, line, last = line } = place;
+        const lines = last > line ? `${line}–${last}` : line;
+        return button(tab ? `${tab}:${lines}` : `${last > line ? "lines" : "line"} ${lines}`, () => goTo(place), { class: "report-place" });
     }
 }

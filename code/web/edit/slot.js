@@ -139,8 +139,9 @@ class EditorSlot {
         const onEdit = () => (this.#lostBy(linked).length === 0 ? keep() : this.#keepInAddress(linked, choices));
         for (const draft of linked) draft.addEventListener("change", onEdit, { signal: unkept.signal });
         const { find, put } = EditLink.read(location.hash);
+        const storing = this.#lostBy(linked).length === 0 ? "It is not stored unless you edit or keep it." : this.#onlyInAddress(linked);
         if (EditLink.isInvitation(location.hash)) panel.invite(`We have changed one word in ${names}: “${find}” is now “${put}”. Press Run to see what breaks.`, ...choices);
-        else panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. It is not stored unless you edit or keep it.`, ...choices);
+        else panel.notify(`This code comes from a link, which changes ${names}. Read it before you run it. ${storing}`, ...choices);
         for (const tab of edited) {
             panel.tabs.select(tab);
             tab.editor.showChanges(true);
@@ -172,8 +173,13 @@ class EditorSlot {
     #keepInAddress(linked, choices) {
         const files = this.#program.files.flatMap(({ module }, index) => (linked[index].isEdited ? [[module, linked[index].text]] : []));
         EditLink.remember(this.#box.dataset.name ?? "", Object.fromEntries(files));
-        if (!this.#hasEditedLink) this.#editor?.notify(`You have another draft of ${this.#lostBy(linked).join(", ")}, so only this page's address has this edit until you keep it.`, ...choices);
+        if (!this.#hasEditedLink) this.#editor?.notify(this.#onlyInAddress(linked), ...choices);
         this.#hasEditedLink = true;
+    }
+
+    /** @param {ProgramDraft[]} linked */
+    #onlyInAddress(linked) {
+        return `You have another draft of ${this.#lostBy(linked).join(", ")}, so only this page's address has this edit until you keep it.`;
     }
 
     #showOwnDrafts() {

@@ -4,7 +4,7 @@
 
 /**
  * @typedef {object} SourceHunk lines that follow each other
- * @property {CodePlace} place
+ * @property {CodePlace & { last?: number }} place with its last line, unless it has only deleted lines
  * @property {string[]} removed
  * @property {string[]} added
  * @property {{ removed: string, added: string }} code the same lines without comments and strings
@@ -70,7 +70,7 @@ class SourceEdit {
         const functions = SourceEdit.#functionsIn(tab, nowCode);
         const chosen = (/** @type {string[]} */ lines, /** @type {number[]} */ indexes) => indexes.map((index) => lines[index]);
         return SourcePassages.between(before, text).map((passage) => {
-            const place = { tab, line: passage.at + 1 };
+            const place = { tab, line: passage.at + 1, last: passage.added.map((index) => index + 1).at(-1) };
             const code = { removed: chosen(oldCode, passage.removed).join("\n"), added: chosen(nowCode, passage.added).join("\n") };
             const inside = functions.findLast((candidate) => SourceEdit.#contains(candidate, place));
             return { place, removed: chosen(old, passage.removed), added: chosen(now, passage.added), code, passage, inside };

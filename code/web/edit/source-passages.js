@@ -18,6 +18,7 @@ class SourcePassages {
     static #TOKEN = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|\/\/.*|\/\*|\*\/|\w+|\S/g;
     static #OPENING = ["(", "[", "{", "/*"];
     static #CLOSING = [")", "]", "}", "*/"];
+    static #PRINT = /^(e?print(ln)?|dbg) ! .* ;$/;
     /** The share of their tokens that two lines must have in common for one to count as a version of the other. */
     static #ALIKE = 0.5;
     /** The number of lines among which a line's new version is sought, which keeps the work linear. */
@@ -96,13 +97,26 @@ class SourcePassages {
 
     /** @param {CodeLine} one @param {CodeLine} other */
     static #likeness(one, other) {
+        if (SourcePassages.#isPrint(one) !== SourcePassages.#isPrint(other)) return 0;
         const [mine, theirs] = [one, other].map(({ tokens }) => new Set(tokens));
         const shared = [...mine].filter((token) => theirs.has(token)).length;
         return shared / Math.max(mine.size, theirs.size);
     }
 
+    /** A print does nothing that another kind of line did, so it is never the new version of one. @param {CodeLine} line */
+    static #isPrint(line) {
+        return SourcePassages.#PRINT.test(SourcePassages.#code([line]));
+    }
+
     /** Returns the changes of lines that resemble no other. @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
     static #unlike(removed, added) {
+        const prints = added.filter(SourcePassages.#isPrint).map((line) => ({ removed: [], added: [line] }));
+        const others = SourcePassages.#replaced(removed, added.filter((line) => !SourcePassages.#isPrint(line)));
+        return [...others, ...prints].toSorted((a, b) => (a.added[0]?.index ?? -1) - (b.added[0]?.index ?? -1));
+    }
+
+    /** @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
+    static #replaced(removed, added) {
         if (removed.length === added.length) return removed.map((line, place) => ({ removed: [line], added: [added[place]] }));
         if (removed.length > 0 && added.length > 0) return [{ removed, added }];
         return [...removed.map((line) => ({ removed: [line], added: [] })), ...added.map((line) => ({ removed: [], added: [line] }))];
