@@ -456,7 +456,7 @@ export async function testReview({ open, test, each, barriers }) {
             assert.match(await load(content, says), /mine\.json.*Nothing was changed/s);
             assert.deepEqual((await remembered(other))?.cards ?? {}, {});
         }
-        await load(text, /mine\.json is loaded: 1 sections? read/);
+        await load(text, /mine\.json is loaded: 1 section read/);
         const after = await remembered(other);
         for (const part of ["read", "solved", "cards"]) assert.deepEqual(after[part], before[part], part);
         assert.equal(await other.evaluate(() => localStorage.getItem("lab-raft")), '["raft-second-term"]');

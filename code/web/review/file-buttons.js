@@ -50,10 +50,13 @@ class ReviewFile {
             notebookProgress.protect();
             notebookProgress.meet(challenges);
             this.#actions.onLoad();
-            const count = (/** @type {object} */ entries) => Object.keys(entries).length;
+            const count = (/** @type {string} */ noun, /** @type {object[]} */ ...entries) => {
+                const { length } = entries.flatMap(Object.keys);
+                return `${length} ${noun}${length === 1 ? "" : "s"}`;
+            };
             const kept = differing.length > 0 && !replaces ? ` This browser has kept its own drafts of ${differing.join(", ")}.` : "";
-            this.#say(`${file.name} is loaded: ${count(progress.read)} sections read, ${count(progress.solved)} exercises solved, `
-                + `${count(progress.cards)} questions answered, ${count(work.rust) + count(drafts)} drafts.${kept}`);
+            this.#say(`${file.name} is loaded: ${count("section", progress.read)} read, ${count("exercise", progress.solved)} solved, ${count("question", progress.cards)} answered, `
+                + `${count("draft", work.rust, drafts)}, ${count("place", work.places)} in the labs, ${count("setting", work.settings)}.${kept}`);
         } catch (error) {
             this.#say(`${file.name} cannot be loaded: ${error instanceof Error ? error.message : error}. Nothing was changed.`);
         }
