@@ -92,7 +92,6 @@ export async function testFigures({ open, test, each }) {
             const { page } = await open(path, PHONE);
             await page.evaluate(inspect, LEGIBLE);
             for (const svg of await page.locator("figure.run .run-box:not(.lab[data-lab] *, .lab-live *) > svg:visible").all()) {
-                /** @type {string[]} */
                 const found = await svg.evaluate(labelFaults);
                 faults.push(...found.filter((fault) => / another (label|arrow)$/.test(fault)).map((fault) => `${path}: ${fault}`));
             }
