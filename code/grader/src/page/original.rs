@@ -5,6 +5,7 @@ use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::search::{Budget, Method, Search};
 use distsys::sim::hand::PendingEvent;
 use distsys::sim::{Move, Text, Trace};
+use std::collections::VecDeque;
 
 /// Returns the unedited counterpart of a scenario, if there is one.
 pub type Original = fn(&Scenario) -> Option<Scenario>;
@@ -81,15 +82,28 @@ pub(super) fn same_runs(edited: &Scenario, original: &Scenario) -> Result<Option
 }
 
 /// Returns the runs that a method plays, the last one first: a search reports a run again with each fault that it adds.
-fn runs_of(scenario: &Scenario, method: Method) -> Result<Vec<Run>, String> {
-    let mut runs = Vec::new();
-    let mut note = |run: &Run| runs.push(run.clone());
+///
+/// The versions of one long run would take hundreds of megabytes, so it forgets those that the comparison cannot reach.
+fn runs_of(scenario: &Scenario, method: Method) -> Result<VecDeque<Run>, String> {
+    let (mut runs, mut records) = (VecDeque::new(), 0);
+    let mut note = |run: &Run| {
+        if runs.front() != Some(run) {
+            records += least_records(run);
+            runs.push_front(run.clone());
+        }
+        while let Some(oldest) = runs.pop_back_if(|it| records - least_records(it) >= RECORDS) {
+            records -= least_records(&oldest);
+        }
+    };
     let mut budget = Budget::USUAL.with_events(EVENTS);
     budget.seeds /= 10;
     Search::new(scenario)?.reporting(&mut note).play(method, budget)?;
-    runs.dedup();
-    runs.reverse();
     Ok(runs)
+}
+
+/// Returns a lower bound on the compared records of a run, in which each fault and each packet with a fate has one.
+fn least_records(Run { script, .. }: &Run) -> usize {
+    (script.fates.len() + script.faults.as_ref().map_or(0, Vec::len)).min(RECORDS_OF_A_RUN)
 }
 
 fn beginning(scenario: &Scenario, run: &Run) -> Result<Trace<Text>, String> {
@@ -98,4 +112,19 @@ fn beginning(scenario: &Scenario, run: &Run) -> Result<Trace<Text>, String> {
     // A run that reaches the limit is compared up to there.
     let _ = run.finish(&mut *world);
     Ok(world.trace())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_last_versions_of_a_long_run_are_kept() {
+        let link = scenarios().into_iter().find(|it| it.name == "fifo-link").unwrap();
+        let runs = runs_of(&link, Method::Guided).unwrap();
+        assert!(runs.iter().any(|run| least_records(run) == RECORDS_OF_A_RUN), "no run is long");
+        assert!(runs.len() < 100, "{} runs are kept", runs.len());
+        let compared = runs.iter().map(|run| beginning(&link, run).unwrap().records.len());
+        assert!(compared.sum::<usize>() >= RECORDS);
+    }
 }

@@ -29,6 +29,12 @@ extern "C" fn room(length: usize) -> *mut u8 {
     })
 }
 
+/// Grows the memory in one step. The allocator would do so in steps of 64 kB, and WebKit may copy all of it at each.
+pub(crate) fn reserve_memory() {
+    const BYTES: usize = 64 << 20;
+    drop(std::hint::black_box(Vec::<u8>::with_capacity(BYTES)));
+}
+
 /// Returns the text that the host has written.
 pub(crate) fn input() -> String {
     String::from_utf8(INPUT.take()).unwrap_or_default()

@@ -69,6 +69,7 @@ fn answer(question: Question) -> Result<String, String> {
     };
     match question {
         Question::Declare(placements) => {
+            host::reserve_memory();
             places::declare(placements);
             instances::begin(host::say);
         }
