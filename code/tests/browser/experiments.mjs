@@ -203,11 +203,21 @@ async function grouping({ page, programs }) {
     assert.deepEqual(await sizes(["self.last_sent[to] += 1;", "// One more.\n\n        self.last_sent[to]\n            += 1;"]), [], "comments and line breaks");
 }
 
+/** A passage is where the reader has typed, and other line breaks are none. */
+function placesOfPassages() {
+    const SourcePassages = runInNewContext(`${source("libraries")}\n${source("source-passages")}\nSourcePassages`, { TextDecoder, TextEncoder });
+    const lines = (before, after) => Array.from(SourcePassages.between(before.join("\n"), after.join("\n")), ({ at }) => at + 1);
+    assert.deepEqual(lines(["a();", "// Why.", "b();", "c();"], ["a();", "// Why.", "dbg!(1);", "// b();", "c();"]), [3, 4]);
+    const chain = ["let a = self.b.get(&c).map(|d| d.e())", "    .filter(|f| f.g()).collect();", "h(1);"];
+    assert.deepEqual(lines(chain, ["let a = self.b.get(&c)", ".map(|d| d.e())", ".filter(|f| f.g())", ".collect();", "h(2);"]), [5]);
+    assert.deepEqual(lines(["a.iter()", ".map(b)", ".sum();"], ["a.iter().rev()", ".map(c)", ".sum();"]), [1, 2]);
+}
+
 /** Undoing any of the passages of a random edit leaves exactly the lines that belong there. */
 function randomEdits() {
     const scripts = ["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map(source).join("\n");
     const [SourceEdit, PartialEdit] = runInNewContext(`${scripts}\n[SourceEdit, PartialEdit]`, { TextDecoder, TextEncoder });
-    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {", "dbg!(1);"];
+    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {", "dbg!(1);", "// a();", "// f("];
     let seed = 1;
     const below = (limit) => (seed = (seed * 48271) % 0x7fffffff) % limit;
     const some = (most) => Array.from({ length: below(most) }, () => lines[below(lines.length)]);
@@ -260,7 +270,7 @@ async function guiltyPrint(tools) {
     const box = await ran(tools, "quorum", inQuorum([lookUp, `println!("{:?}", self.phases[&op]);\n        ${lookUp}`], BY_TWO, ["answers.len() < self.read", "self.read > answers.len()"]));
     assert.doesNotMatch(await box.locator(".report-changes").innerText(), /deleted/);
     await awaited(box, OFFER);
-    assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^The guilty change is at ${await placeOf(box, "println!")}\\.`));
+    assert.match(await box.locator(".report-experiment").innerText(), new RegExp(`^The guilty change is at ${await placeOf(box, "println!")} \\(added\\)\\.`));
 }
 
 async function twoMistakes(tools) {
@@ -284,6 +294,7 @@ export const EXPERIMENTS = {
     "the experiment finds the guilty change, with the editor's lines, and the code stays": guiltyChange,
     "the search for a guilty change always ends with a true answer": allSearches,
     "the search claims only what its trials have shown": onlyWhatWasShown,
+    "a line that is commented out keeps its place, and a statement with other line breaks is no change": placesOfPassages,
     "any passages of any edit can be undone": randomEdits,
     "changes on neighbouring lines are tried apart, and effects are told in their order": neighbours,
     [sweep("a print can be the guilty change")]: guiltyPrint,

@@ -13,19 +13,21 @@ class ChangeList {
 
     /** @param {SourceEdit} edit @param {(place: CodePlace) => void} goTo */
     static of(edit, goTo) {
-        const listings = ChangeList.#passagesOf(edit).map((hunk) => ChangeList.#listing(hunk, goTo));
+        const listings = ChangeList.passagesOf(edit).map((hunk) => ChangeList.#listing(hunk, goTo));
         const further = listings.splice(ChangeList.#MOST.hunks);
         const title = further.length === 1 ? "Your other change" : `Your ${further.length} other changes`;
         return make("div", { class: "report-changes" }, ...listings, further.length > 0 && VerdictReport.fold(title, make("div", {}, ...further)));
     }
 
-    /** Joins the passages of a change that touch each other. @param {SourceEdit} edit */
-    static #passagesOf({ hunks, changes, isRewritten }) {
+    /** Joins the passages of a change that touch each other. @param {Pick<SourceEdit, "hunks" | "changes" | "isRewritten">} edit */
+    static passagesOf({ hunks, changes, isRewritten }) {
         /** @type {SourceHunk[]} */
         const joined = [];
         for (const [place, hunk] of hunks.entries()) {
             const isSameChange = isRewritten || changes.some((change) => change.includes(hunk) && change.includes(hunks[place - 1]));
-            const last = hunk.passage.follows && isSameChange ? joined.pop() : undefined;
+            const above = joined.at(-1)?.place;
+            const touches = above && above.tab === hunk.place.tab && hunk.place.line <= (above.last ?? above.line - 1) + 1;
+            const last = touches && isSameChange ? joined.pop() : undefined;
             joined.push(last ? ChangeList.#continued(last, hunk) : hunk);
         }
         return joined;

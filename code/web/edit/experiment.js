@@ -1,5 +1,5 @@
 // Finds the guilty change of a failing edit by judging its changes apart, and says in the report what it has found.
-/* global button, ChangeSearch, fill, judgeAgain, make, PartialEdit, ProgramJudge, VerdictReport */
+/* global button, ChangeList, ChangeSearch, fill, judgeAgain, make, PartialEdit, ProgramJudge, VerdictReport */
 /* exported ChangeExperiment */
 
 class ChangeExperiment {
@@ -131,7 +131,7 @@ class ChangeExperiment {
         const lead = (/** @type {string} */ text) => make("b", {}, text);
         const places = this.#links(failing.flat());
         if (failing.length === 1) {
-            const alone = failing[0].length > 1 ? "These passages belong together, and fail without the others." : "It fails by itself.";
+            const alone = failing[0].length > 1 ? "These lines depend on each other, so they count as one change. It fails by itself." : "It fails by itself.";
             return [lead(`${this.#search.soleCulprit ? "The" : "A"} guilty change is at `), ...places, `. ${alone}`];
         }
         const isCombination = failing.every((change) => this.#search.resultOf([change]) === "passes");
@@ -148,11 +148,11 @@ class ChangeExperiment {
     /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
     #links(hunks) {
         const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
-        const links = inOrder.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place, added }) => {
-            // A deleted line has the number of the line that follows it.
-            return make("span", {}, VerdictReport.link(place, this.#actions.goTo), added.length === 0 && " (deleted)");
-        });
-        const all = hunks.length > links.length ? [...links, `${hunks.length - links.length} more`] : links;
+        const passages = ChangeList.passagesOf({ hunks: inOrder, changes: this.#search.changes, isRewritten: false });
+        // A deleted line has the number of the line that follows it, which may be a new one.
+        const links = passages.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place, removed, added }) => (
+            make("span", {}, VerdictReport.link(place, this.#actions.goTo), added.length === 0 && " (deleted)", removed.length === 0 && " (added)")));
+        const all = passages.length > links.length ? [...links, `${passages.length - links.length} more`] : links;
         return all.flatMap((link, index) => (index === 0 ? [link] : [index === all.length - 1 ? " and " : ", ", link]));
     }
 }

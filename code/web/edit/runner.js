@@ -3,7 +3,7 @@
 /* exported RunControls */
 
 class RunControls {
-    static #EDIT_SCRIPTS = ["source-passages", "source-changes", "source-edit", "partial-edit", "change-search", "experiment"].map((name) => `../edit/${name}`);
+    static #EDIT_SCRIPTS = ["source-passages", "source-changes", "source-edit", "change-list", "partial-edit", "change-search", "experiment"].map((name) => `../edit/${name}`);
     /** The controls that started the latest run. A page runs one program at a time. @type {RunControls | undefined} */
     static #latest;
 

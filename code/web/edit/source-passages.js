@@ -3,7 +3,7 @@
 /* exported SourcePassages */
 
 /**
- * @typedef {{ index: number, tokens: string[] }} CodeLine a line that has more than a comment
+ * @typedef {{ index: number, tokens: string[], commented?: string[] }} CodeLine `commented` has the tokens in the comment of a line without code
  * @typedef {{ removed: CodeLine[], added: CodeLine[] }} LineChange
  *
  * @typedef {object} SourcePassage
@@ -11,7 +11,6 @@
  * @property {number[]} added those in the edit
  * @property {number} at the index of the line of the edit at which it begins
  * @property {number} opens the number of brackets that it leaves open, beyond those that the original does
- * @property {boolean} follows whether it touches the passage before it
  */
 
 class SourcePassages {
@@ -28,18 +27,20 @@ class SourcePassages {
 
     /** @param {string} before @param {string} after @returns {SourcePassage[]} */
     static between(before, after) {
-        const [old, now] = [before, after].map(SourcePassages.#linesOf);
+        const [allOld, all] = [before, after].map(SourcePassages.#linesOf);
+        const [old, now] = [allOld, all].map((lines) => lines.filter(({ tokens }) => tokens.length > 0));
         const passages = [];
         for (const { fromA, toA, fromB, toB } of SourcePassages.#differences(old, now)) {
-            const aligned = SourcePassages.#aligned(old.slice(fromA, toA), now.slice(fromB, toB));
             let next = (now[fromB - 1]?.index ?? -1) + 1;
-            for (const [place, { removed, added }] of SourcePassages.#joined(aligned).entries()) {
+            const gone = old.slice(fromA, toA);
+            const aligned = SourcePassages.#aligned(gone, SourcePassages.#inPlaceOf(gone, all.slice(next, now[toB]?.index)));
+            for (const { removed, added } of SourcePassages.#joined(aligned)) {
                 const at = added[0]?.index ?? next;
                 next = (added.at(-1)?.index ?? next - 1) + 1;
                 // Other line breaks are no change.
                 if (SourcePassages.#code(removed) === SourcePassages.#code(added)) continue;
                 const opens = SourcePassages.#opens({ removed, added });
-                passages.push({ removed: removed.map(({ index }) => index), added: added.map(({ index }) => index), at, opens, follows: place > 0 });
+                passages.push({ removed: removed.map(({ index }) => index), added: added.map(({ index }) => index), at, opens });
             }
         }
         return passages;
@@ -47,11 +48,17 @@ class SourcePassages {
 
     /** @param {string} text @returns {CodeLine[]} */
     static #linesOf(text) {
-        const lines = text.split("\n").map((line, index) => {
-            const tokens = line.match(SourcePassages.#TOKEN) ?? [];
-            return { index, tokens: tokens.filter((token) => !token.startsWith("//")) };
+        const tokensOf = (/** @type {string} */ line) => (line.match(SourcePassages.#TOKEN) ?? []).filter((token) => !token.startsWith("//"));
+        return text.split("\n").map((line, index) => {
+            const tokens = tokensOf(line);
+            return { index, tokens, commented: tokens.length === 0 ? tokensOf(line.replace("//", "")) : undefined };
         });
-        return lines.filter(({ tokens }) => tokens.length > 0);
+    }
+
+    /** Returns the lines that have code, or that are an old line commented out. @param {CodeLine[]} old @param {CodeLine[]} lines */
+    static #inPlaceOf(old, lines) {
+        const codes = new Set(old.map(({ tokens }) => tokens.join(" ")));
+        return lines.filter(({ commented }) => !commented || codes.has(commented.join(" ")));
     }
 
     /** @param {CodeLine[]} lines */
@@ -97,6 +104,7 @@ class SourcePassages {
 
     /** @param {CodeLine} one @param {CodeLine} other */
     static #likeness(one, other) {
+        if (other.commented) return Number(other.commented.join(" ") === one.tokens.join(" "));
         if (SourcePassages.#isPrint(one) !== SourcePassages.#isPrint(other)) return 0;
         const [mine, theirs] = [one, other].map(({ tokens }) => new Set(tokens));
         const shared = [...mine].filter((token) => theirs.has(token)).length;
@@ -110,9 +118,12 @@ class SourcePassages {
 
     /** Returns the changes of lines that resemble no other. @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
     static #unlike(removed, added) {
-        const prints = added.filter(SourcePassages.#isPrint).map((line) => ({ removed: [], added: [line] }));
-        const others = SourcePassages.#replaced(removed, added.filter((line) => !SourcePassages.#isPrint(line)));
-        return [...others, ...prints].toSorted((a, b) => (a.added[0]?.index ?? -1) - (b.added[0]?.index ?? -1));
+        const alone = (/** @type {CodeLine[]} */ lines) => lines.map((line) => ({ removed: [], added: [line] }));
+        // Only the first lines between prints can replace the old ones.
+        const start = Math.max(0, added.findIndex((line) => !SourcePassages.#isPrint(line)));
+        const print = added.findIndex((line, place) => place >= start && SourcePassages.#isPrint(line));
+        const end = print < 0 ? added.length : print;
+        return [...alone(added.slice(0, start)), ...SourcePassages.#replaced(removed, added.slice(start, end)), ...alone(added.slice(end))];
     }
 
     /** @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
@@ -128,13 +139,12 @@ class SourcePassages {
         const depths = changes.map((change) => (depth += SourcePassages.#opens(change)));
         // A bracket whose partner lies beyond these lines joins none of them.
         const lastBalanced = depths.lastIndexOf(0);
-        const isFinished = (/** @type {CodeLine[]} */ lines) => /^[;,{}]$/.test(lines.at(-1)?.tokens.at(-1) ?? ";");
         /** @type {LineChange[]} */
         const joined = [];
         for (const [place, { removed, added }] of changes.entries()) {
             const last = joined.at(-1);
             const isInBlock = depths[place - 1] !== 0 && place <= lastBalanced;
-            if (last && (isInBlock || isFinished(last.removed) !== isFinished(last.added))) {
+            if (last && (isInBlock || SourcePassages.#goesOn(last, { removed, added }))) {
                 last.removed.push(...removed);
                 last.added.push(...added);
             } else {
@@ -142,6 +152,14 @@ class SourcePassages {
             }
         }
         return joined;
+    }
+
+    /** Returns whether a change is incomplete without the next, because a line break has moved. @param {LineChange} change @param {LineChange} next */
+    static #goesOn(change, next) {
+        const [wasFinished, isFinished] = [change.removed, change.added].map((lines) => /^[;,{}]$/.test(lines.at(-1)?.tokens.at(-1) ?? ";"));
+        if (wasFinished || isFinished) return wasFinished !== isFinished;
+        const [old, now] = [[...change.removed, ...next.removed], [...change.added, ...next.added]].map(SourcePassages.#code);
+        return old.startsWith(now) || now.startsWith(old);
     }
 
     /** @param {LineChange} change */
