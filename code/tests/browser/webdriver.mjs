@@ -51,7 +51,7 @@ export class Session {
     }
 
     async #send(method, path, body) {
-        const response = await fetch(this.#address + path, { method, body: JSON.stringify(body) });
+        const response = await fetch(this.#address + path, { method, headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
         const { value } = await response.json();
         assert.ok(response.ok, `${path}: ${value?.error}: ${value?.message}`);
         return value;
