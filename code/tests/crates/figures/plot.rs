@@ -23,7 +23,7 @@ fn numbers(svg: &str, name: &str) -> Vec<f64> {
 fn every_point_is_within_the_picture() {
     let svg = plot().svg();
     let [width, height] = ["width", "height"].map(|name| numbers(&svg, name)[0]);
-    assert_eq!(svg.matches("<circle").count(), 3);
+    assert_eq!(svg.matches("<circle").count(), 3 + 1, "the points, and their symbol");
     assert!(numbers(&svg, "cx").iter().all(|x| (0.0..width).contains(x)));
     assert!(numbers(&svg, "cy").iter().all(|y| (0.0..height).contains(y)));
     for path in svg.split("<path d=\"M").skip(1) {
