@@ -143,7 +143,7 @@ fn a_diagram_in_an_answer_becomes_an_image_with_its_styles() {
 fn notebook(answer: &str, record: &str) -> Fixture {
     let page = format!(
         "# 1.1 A\n\n## Trees\n\nTrees have roots.\n\n{{{{#include ../../code/tests/golden/R1.html}}}}\n\n\
-         ## Check yourself\n\n<details class=\"check\">\n<summary>What has roots?</summary>\n\n{answer}\n\n</details>\n\n\
+         ## Check yourself\n\n<details class=\"check\" data-see=\"trees\">\n<summary>What has roots?</summary>\n\n{answer}\n\n</details>\n\n\
          <details class=\"check\">\n<summary>What flies?</summary>\n\nA bird.\n\n</details>\n"
     );
     Fixture::new(&[
