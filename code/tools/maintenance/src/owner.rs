@@ -154,7 +154,7 @@ fn additions_are_in_the_tables_the_cards_and_the_chapters() {
     let card = |start: &str| cards.iter().find(|card| card.question.starts_with(start));
     let Card { section, answer, link, .. } = card("What moves a <em>clock").unwrap();
     assert!(section == "4.5" && answer.ends_with("That is all.</p>"), "{answer}");
-    assert!(link.starts_with("ch04-broadcast/4.4-mine.html#my-clocks"), "{link}");
+    assert_eq!(link, "ch04-broadcast/4.4-mine.html", "the question names no section");
     assert!(card("Is a ring round").unwrap().link.starts_with("rings/index.html"));
     assert!(
         card("Is it loose?").is_some()
