@@ -472,6 +472,7 @@ export async function testLabs({ open, test, each, barriers }) {
         await visitor.sees(".lab-head", /✓ Challenge 1 of 2/);
         await visitor.sees(".lab-outcome", /^✓ Solved/);
         await click(box, "Next challenge");
+        await visitor.toEnd();
         await visitor.sees(".lab-head", /✓ Challenge 2 of 2/);
         const friend = (await open("glossary")).page;
         await friend.goto(page.url());
