@@ -9,12 +9,15 @@ const FRAME = 100;
 /** The frames that are skipped between two looks at the page. Every sentence stays longer, even at the fast speed. */
 const STRIDE = 4;
 
-/** Gives a page the function `skipTime`, which calls the frames and timers that are then due. Runs in the page. */
+/** Gives a page the functions `skipTime`, which calls the frames and timers that are then due, and `stopRealTime`. Runs in the page. */
 export function installClock() {
     const [page, realNow] = [/** @type {any} */ (window), performance.now.bind(performance)];
     let skipped = 0;
+    /** @type {number | undefined} */
+    let stoppedAt;
+    page.stopRealTime = (/** @type {boolean} */ stops) => (stoppedAt = stops ? realNow() : undefined);
     // Playwright's clock, which some tests add for the date, replaces `performance.now` and calls these timers from it.
-    const now = () => realNow() + skipped;
+    const now = () => (stoppedAt ?? realNow()) + skipped;
     performance.now = now;
     const queues = [["setTimeout", "clearTimeout"], ["requestAnimationFrame", "cancelAnimationFrame"]].map(([start, stop]) => {
         const [realStart, realStop] = [page[start], page[stop]];

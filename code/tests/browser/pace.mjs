@@ -12,9 +12,8 @@ import { Visitor } from "./visitor.mjs";
  */
 function replay(root, caption) {
     const player = /** @type {HTMLElement} */ (root.querySelector(".lab-play, .start p > button"));
-    const [realNow, FRAME] = [performance.now, 100];
-    let now = performance.now();
-    performance.now = () => now;
+    const FRAME = 100;
+    Reflect.get(window, "stopRealTime")(true);
     player.click();
     /** @type {{ says: string, took: number }[]} */
     const shown = [];
@@ -23,10 +22,9 @@ function replay(root, caption) {
         if (says !== shown.at(-1)?.says) shown.push({ says, took: 0 });
         if (!/Pause|Restart/.test(player.textContent)) break;
         shown[shown.length - 1].took += FRAME;
-        now += FRAME;
         Reflect.get(window, "skipTime")(FRAME);
     }
-    performance.now = realNow;
+    Reflect.get(window, "stopRealTime")(false);
     return shown;
 }
 
