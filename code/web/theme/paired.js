@@ -111,7 +111,8 @@
 
     /** Chooses between columns and tabs. An editor needs the whole width. @param {HTMLElement} algorithm */
     function layOut(algorithm) {
-        const parent = /** @type {HTMLElement} */ (algorithm.parentElement);
+        const parent = algorithm.parentElement;
+        if (!parent) return;
         const { paddingLeft, paddingRight } = getComputedStyle(parent);
         let room = parent.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
         if (parent.matches("main")) {
