@@ -181,7 +181,7 @@ async function longEdit(tools) {
         ["self.heard[from] = stamp;", "let heard = &mut self.heard;\nlet time = self.time;\nheard[from] = time;"],
         ["ctx.broadcast(Stamped::Message(self.time, msg));", "let time = self.time;\nlet stamped = Stamped::Message(time, msg);\nctx.broadcast(stamped);"],
         ["ctx.deliver(sender, msg);", "let message = msg;\nlet origin = sender;\nctx.deliver(origin, message);"],
-        ["if is_due { self.buffer.pop_front() } else { None }", "if is_due {\nself.buffer.pop_front()\n} else {\nNone\n}"],
+        ["if is_due { self.buffer.pop_front() } else { None }", "if !is_due {\nNone\n} else {\nself.buffer.pop_front()\n}"],
     ].map((edit) => [LAMPORT_ORDER, ...edit]));
     const [menuBar, headline] = await Promise.all(["#mdbook-menu-bar", ".report-headline"].map((part) => tools.page.locator(part).boundingBox()));
     assert.ok(headline.y >= menuBar.height, `the headline is at ${headline.y} pixels`);
