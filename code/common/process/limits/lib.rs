@@ -20,7 +20,8 @@ pub fn limit_children(largest_file: u64) {
     system::limit_children(largest_file);
 }
 
-/// Lets this process compute for this many more seconds. Then the system ends it.
+/// Lets this process compute for this many more seconds, and about a quarter of the time that it has used. Then the
+/// system ends it.
 pub fn allow(seconds: u64) {
     system::allow(seconds, true);
 }

@@ -39,11 +39,19 @@ fn limit(resource: Resource, amount: u64) {
 }
 
 pub(crate) fn allow(more_seconds: u64, may_lower: bool) {
-    let seconds = used().as_secs() + more_seconds + 1;
+    let seconds = most_charged(used()) + more_seconds;
     let old = getrlimit(Resource::Cpu);
     if may_lower || old.current.is_none_or(|current| current < seconds) {
         let _ = setrlimit(Resource::Cpu, Rlimit { current: Some(seconds), ..old });
     }
+}
+
+/// Returns the most seconds that the system may have charged against the limit of a process that has used this time.
+///
+/// Linux charges each tick of its timer to the process that happens to run. On a busy machine, this count has been a
+/// twelfth ahead of the true time, which after a minute is all that a run is allowed.
+fn most_charged(used: Duration) -> u64 {
+    (used + used / 4).as_secs() + 1
 }
 
 pub(crate) fn used() -> Duration {
@@ -76,6 +84,14 @@ mod tests {
         let before = used();
         std::thread::spawn(compute).join().unwrap();
         assert!(used() - before >= work);
+    }
+
+    /// Both times were read from one worker of the judge, on two busy cores.
+    #[test]
+    fn a_count_that_runs_ahead_takes_nothing_from_the_next_run() {
+        let (used, charged) = (Duration::from_millis(47_800), Duration::from_millis(51_700));
+        assert!(Duration::from_secs(most_charged(used)) >= charged);
+        assert_eq!(most_charged(Duration::from_millis(300)), 1, "a new process gets no more");
     }
 
     fn thread_time() -> Duration {
