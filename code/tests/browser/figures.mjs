@@ -85,10 +85,10 @@ export async function testFigures({ open, test, each }) {
         assert.ok(pictures > 300, `only ${pictures} pictures were measured`);
     });
 
-    await test(sweep("on a phone, no label of a chapter's figure lies on another label or arrow"), async () => {
+    await test(sweep("on a phone, no label of a lesson's figure lies on another label or arrow"), async () => {
         /** @type {string[]} */
         const faults = [];
-        await each(lessons().filter((path) => path.startsWith("ch")), async (path) => {
+        await each(lessons(), async (path) => {
             const { page } = await open(path, PHONE);
             await page.evaluate(inspect, LEGIBLE);
             for (const svg of await page.locator("figure.run .run-box:not(.lab[data-lab] *, .lab-live *) > svg:visible").all()) {
