@@ -64,7 +64,7 @@ impl Terminal {
         let scratch = self.scratch.path().to_string_lossy();
         let words = shlex::split(line).unwrap_or_default().into_iter().map(|word| {
             // Readers keep their projects beside the notebook.
-            let word = word.replace("../my-", "$TMP/my-");
+            let word = word.replace("../", "$TMP/");
             word.replace("$TMP", &scratch)
         });
         let words: Vec<String> = words.collect();
@@ -131,5 +131,14 @@ mod tests {
         assert!(typed("fn main() { let a = 1; println!(\"hello\"); }").contains("compiler warn"));
         assert!(typed("fn main() { hello }").contains("status 101"));
         assert!(typed("fn main() {}").contains("does not print"));
+    }
+
+    #[test]
+    fn a_folder_beside_the_notebook_is_a_temporary_one() {
+        let fixture = Fixture::new(&[("code/Cargo.toml", "")]);
+        let terminal = Terminal::new(fixture.project()).unwrap();
+        let command = terminal.command("cargo book new 10 ../ex10").unwrap();
+        let folder = std::path::Path::new(command.get_args().last().unwrap());
+        assert_eq!(folder, terminal.scratch.path().join("ex10"));
     }
 }
