@@ -66,11 +66,11 @@ fn stores_that_name_their_nodes_open_at_these_and_at_no_other() {
 }
 
 /// Starts the cluster in a folder, gives it these commands, and returns its answers and its complaints.
-fn continued(folder: &Path, commands: &str) -> [String; 2] {
+fn continued(folder: &Path, options: &[&str], commands: &str) -> [String; 2] {
     let input = folder.join("commands");
     std::fs::write(&input, commands).unwrap();
     let mut cluster = Command::new(shell::program!("cluster"));
-    cluster.args(["raft-once", "--no-fsync", "--dir"]).arg(folder);
+    cluster.args(["raft-once", "--no-fsync", "--dir"]).arg(folder).args(options);
     let output = cluster.stdin(std::fs::File::open(input).unwrap()).output().unwrap();
     [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
 }
@@ -81,7 +81,7 @@ fn stores_of_version_2_open_with_all_their_entries_and_their_watermarks() {
     let released = shell::package_folder().join("tests/format-1/version-2");
     let folder = Folder::new("version-2");
     copy(&released, &folder);
-    let [answers, complaints] = continued(&folder, "at A get x\nat B get y\nat C get t\n");
+    let [answers, complaints] = continued(&folder, &[], "at A get x\nat B get y\nat C get t\n");
     assert!(answers.contains("\n41\n1\n\"a\"\n"), "{answers}{complaints}");
     // The other nodes would hide the loss of one node's entries.
     for node in NodeId::all(3) {
@@ -94,8 +94,24 @@ fn stores_of_version_2_open_with_all_their_entries_and_their_watermarks() {
     copy(&released, &damaged);
     let store = std::fs::read(damaged.join("A/stable")).unwrap();
     std::fs::write(damaged.join("A/stable"), &store[..store.len() - 1]).unwrap();
-    let [_, complaints] = continued(&damaged, "");
+    let [_, complaints] = continued(&damaged, &[], "");
     assert!(complaints.contains(&format!("it had at least {}", store.len())), "{complaints}");
+}
+
+/// Release `3e0de55a` wrote this folder. It set x to 40 and y to 1, restarted A, and swapped x for 41.
+#[test]
+fn stores_of_version_3_open_with_all_their_entries() {
+    let released = shell::package_folder().join("tests/format-1/version-3");
+    let folder = Folder::new("version-3");
+    copy(&released, &folder);
+    // These stores have the checksum of the release's program.
+    let [answers, complaints] = continued(&folder, &["--upgrade"], "at A get x\nat B get y\n");
+    assert!(answers.contains("\n41\n1\n"), "{answers}{complaints}");
+    for node in NodeId::all(3) {
+        let [then, now] = [&*released, &*folder]
+            .map(|folder| std::fs::read(folder.join(format!("{node}/stable"))).unwrap());
+        assert!(now.len() > then.len() && now.starts_with(&then), "the store of {node}");
+    }
 }
 
 #[test]

@@ -93,6 +93,16 @@ async function olderAndDamagedFiles({ open }) {
     assert.deepEqual(JSON.parse(await page.evaluate("JSON.stringify(localStorage)")), JSON.parse(stored));
 }
 
+/** Release 3e0de55a has saved this file. */
+async function fileOfVersion2({ open }) {
+    const { page } = await open("review");
+    const released = await readFile(new URL("progress-version-2.json", import.meta.url));
+    await load(page, released, "4 drafts");
+    const then = JSON.parse(released);
+    const now = JSON.parse(await savedFile(page));
+    for (const part of ["begun", "labs", "drafts", "rust", "places", "settings"]) assert.deepEqual(now[part], then[part], part);
+}
+
 async function editedLink({ open }) {
     const { page } = await open(FIFO);
     page.on("dialog", (dialog) => void dialog.accept());
@@ -131,6 +141,7 @@ async function placeInLab(tools) {
 const TESTS = {
     "a file carries drafts in both languages, the chosen one, the place in a lab and the settings": wholeFile,
     "a file of version 1 loads, and a damaged one changes nothing and is refused beside its button": olderAndDamagedFiles,
+    "a file of version 2 loads whole": fileOfVersion2,
     "an edit of a link's code survives a reload, and replaces no draft": editedLink,
     "the address of a lab has its mode and its moment": placeInLab,
 };

@@ -94,10 +94,15 @@ fn the_examples_and_the_harnesses_compile() {
         }
     }
     let mut programs = Vec::new();
-    for folder in ["examples", "examples/answers", "harnesses/examples"] {
+    for folder in ["examples", "harnesses/examples"] {
         let folder = code.path().join(folder);
-        let files = files_below(&folder, "rs").unwrap();
-        programs.extend(files.into_iter().filter(|file| file.parent() == Some(&folder)));
+        let is_of_an_exercise = |file: &Path| {
+            let path = file.strip_prefix(&folder).unwrap().to_str().unwrap();
+            path.starts_with("ex") && (file.ends_with("main.rs") || file.ends_with("command.rs"))
+        };
+        let files = files_below(&folder, "rs").unwrap().into_iter();
+        programs
+            .extend(files.filter(|file| file.parent() == Some(&folder) || is_of_an_exercise(file)));
     }
     assert!(programs.len() > 120, "only {} programs were found", programs.len());
     let errors: Vec<_> = programs.par_iter().filter_map(|file| errors_of(file)).collect();

@@ -3,12 +3,14 @@
 use super::*;
 
 /// The fixtures that releases have written, and the owner's own files, of which they may have changed any line.
-const FROZEN: [&str; 9] = [
+const FROZEN: [&str; 11] = [
     "code/my_code",
     "code/net/tests/format-1",
     "code/net/tests/packets",
     "code/python/tests/released/draft.json",
     "code/tests/browser/drafts-version-1.json",
+    "code/tests/browser/progress-version-1.json",
+    "code/tests/browser/progress-version-2.json",
     "code/tests/released-runs.jsonl",
     "code/tools/book/tests/format-1",
     "code/tools/builder/tests/format-1",
