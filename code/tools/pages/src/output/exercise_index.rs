@@ -11,7 +11,7 @@ use notes::problem::Problem;
 use crate::index::exercises::{OwnExercise, Target};
 use crate::index::outline::Outline;
 use crate::index::public::Publication;
-use crate::read::generated;
+use crate::read::generated::{self, Block};
 use crate::steps::tables::{cell, link, link_to};
 
 /// The file, from the root of the notebook.
@@ -35,10 +35,13 @@ fn wanted_for(outline: &Outline<'_>) -> Result<Option<String>> {
         format!("# My exercises\n\n<!-- generated: {BLOCK} -->\n<!-- end -->\n")
     };
     let (old, table) = (Document::of(&old), table(project, list));
+    let is_edited = |block: &Block<'_>| block.is_edited(&table) && !block.is_merged_table();
     if let Some(block) =
-        generated::blocks(&old).iter().find(|block| block.name == BLOCK && block.is_edited(&table))
+        generated::blocks(&old).iter().find(|block| block.name == BLOCK && is_edited(block))
     {
-        bail!(Problem::at(FILE, block.line, generated::EDITED));
+        let what = "the table below this marker was edited by hand, so it is not replaced: move your text outside the markers, \
+            and delete all that is left between them";
+        bail!(Problem::at(FILE, block.line, what));
     }
     let edits =
         generated::edits(&old, |block| (block.name == BLOCK).then(|| generated::signed(&table)));

@@ -36,6 +36,14 @@ impl Block<'_> {
         !own.is_empty() && own != essence(new) && !self.text.contains(&checksum(self.text))
     }
 
+    /// Returns whether the block is what git has made of two versions of a table, with or without the markers of a conflict.
+    pub fn is_merged_table(&self) -> bool {
+        const STARTS: [&str; 5] = [CHECKSUM, "|", "<<<<<<<", "=======", ">>>>>>>"];
+        let is_generated = |line: &str| STARTS.iter().any(|start| line.starts_with(start));
+        self.text.matches(CHECKSUM).count() > 1
+            && self.text.lines().all(|line| line.trim().is_empty() || is_generated(line))
+    }
+
     /// Returns whether the block says what `new` says.
     pub fn says(&self, new: &str) -> bool {
         essence(self.text) == essence(new)
