@@ -43,7 +43,7 @@ use record::Hashes;
 /// The folders that hold no notes, and are too large to be searched for any.
 const SKIPPED: [&str; 2] = [".git", "node_modules"];
 /// The notebook's folders below `src/` that have no page.
-const TAKEN: [&str; 3] = [FOLDER, "lab", "review"];
+const TAKEN: [&str; 4] = [FOLDER, "lab", "private", "review"];
 
 /// One import. Its files are named by their paths below the imported folder.
 struct Import<'a> {
@@ -104,7 +104,8 @@ fn import_folder(
     // Private pages may have been copied before a failure.
     let record = out_of_git::update(project, &name, (old, ignored), &mut report)?;
     note_private_pages(project, &name, &record)?;
-    report.extend(marked::keep_from_git(project).err().map(|error| format!("warning: {error:#}")));
+    let kept = marked::keep_from_git(project);
+    report.extend(kept.unwrap_or_else(|error| Some(format!("warning: {error:#}"))));
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
     if marks_fragments && listed.is_ok() {

@@ -22,7 +22,7 @@ use notes::include;
 use notes::page::Page;
 use notes::problem::Problem;
 use pages::index::originals;
-use pages::index::public::{doubts, uncommitted};
+use pages::index::public::{doubts, missing, uncommitted};
 use pages::steps::diagrams;
 pub use parts::Part;
 pub use report::Report;
@@ -46,6 +46,7 @@ fn print_left_out(project: &Project) {
 pub fn run(project: &Project) -> Result<()> {
     let start = Instant::now();
     let mut summary = Summary::default();
+    missing::create_pages(project)?;
     let passes = check_notes(project, &Page::all(project)?, &mut summary)?;
     if let Some(compiled) = compile_as_check(project, Tests::OfReaders, &mut summary) {
         summary.add("tests", || compiled.run(Mode::Quick, &passes).map(CheckResult::from));

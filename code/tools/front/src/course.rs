@@ -24,8 +24,8 @@ pub use shipped::{
 };
 pub use stated::Stated;
 pub use summary::{
-    Entry, Item, KEPT_FROM_GIT, OWN_PAGES_END, UNTITLED, absent_pages, contents, item_in,
-    listed_pages,
+    Entry, Item, KEPT_FROM_GIT, OWN_PAGES_END, PRIVATE_FOLDER, UNTITLED, absent_pages, contents,
+    item_in, listed_entries, listed_pages,
 };
 pub use zoo::ZOO;
 

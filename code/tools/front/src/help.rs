@@ -26,9 +26,10 @@ macro_rules! texts {
 }
 
 /// Help texts of the other commands and of the exercises.
-const TEXTS: [(&str, &str); 44] = texts![
+const TEXTS: [(&str, &str); 45] = texts![
     "serve",
     "import",
+    "private",
     "build",
     "pdf",
     "doc",

@@ -34,9 +34,10 @@ enum Handler {
 }
 
 /// All commands. `help/book.txt` lists them for readers, and `help/NAME.txt` describes each.
-const COMMANDS: [(&str, Handler); 24] = [
+const COMMANDS: [(&str, Handler); 25] = [
     ("serve", Handler::Tool("book")),
     ("import", Handler::Tool("book")),
+    ("private", Handler::Tool("pages")),
     ("build", Handler::Tool("paper")),
     ("pdf", Handler::Tool("paper")),
     ("doc", Handler::Tool("paper")),

@@ -1,9 +1,11 @@
-//! The preprocessor as a program, which book.toml names. `cargo book exercise` asks it about an owner's exercises.
+//! The preprocessor as a program, which book.toml names. It also answers `cargo book exercise` about an owner's
+//! exercises, and `cargo book private`.
 
 use std::process::ExitCode;
 
 use anyhow::Error;
 use front::project::Project;
+use pages::index::public::moving;
 use pages::output::{exercise, preprocess};
 
 fn main() -> ExitCode {
@@ -13,6 +15,9 @@ fn main() -> ExitCode {
         None => project().and_then(|project| preprocess::run(&project)),
         Some((command, rest)) if command == "exercise" => {
             project().and_then(|project| exercise::run(&project, rest))
+        }
+        Some((command, rest)) if command == "private" => {
+            project().and_then(|project| moving::run(&project, rest))
         }
         // mdBook asks `supports RENDERER` where book.toml lists no renderers.
         Some(_) => Ok(()),

@@ -8,7 +8,7 @@ use front::course::{Chapter, Course};
 use front::project::Project;
 use lexopt::{Arg, Parser};
 use notes::page::Page;
-use pages::index::public::Publication;
+use pages::index::public::{Publication, missing};
 use site::command::{project, unexpected};
 use site::{book_toml, mdbook, offers, pyodide};
 
@@ -33,7 +33,9 @@ pub fn site(folder: &str) -> Result<()> {
 
 /// Returns the notebook without its private pages.
 fn public_part() -> Result<Project> {
-    Ok(Publication::of(&project()?)?.project)
+    let project = project()?;
+    missing::create_pages(&project)?;
+    Ok(Publication::of(&project)?.project)
 }
 
 /// Builds the pages in `destination`.

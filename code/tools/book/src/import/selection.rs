@@ -10,7 +10,8 @@ use front::project::{Project, is_folder_of_a_tool};
 use pages::index::exercises::is_source;
 use pages::index::public::held_back::HeldBack;
 use pages::index::public::{
-    Commit, Files, Names, Reason, attachments, linked_folder, read_for, says_it_is_private, text_in,
+    Committed, Files, Names, Reason, attachments, linked_folder, read_for, says_it_is_private,
+    text_in,
 };
 
 use super::{Import, doubts, files_below, is_markdown, is_page, named, questions};
@@ -26,8 +27,8 @@ pub(super) struct Selection {
     pub(super) files: BTreeSet<String>,
     /// The pages among them that only a preview shows.
     pub(super) held_back: BTreeSet<String>,
-    /// The files that git must ignore whatever else is decided: those that public pages use although
-    /// git ignores their originals, and the private pages that get no copy while git tracks the old one.
+    /// The files that are held back whatever else is decided: those that public pages use although
+    /// git ignores their originals, and the private pages that get no copy because a commit has an earlier one.
     pub(super) ignored: BTreeSet<String>,
     /// The attachments of the pages that are held back.
     pub(super) for_preview: Vec<String>,
@@ -36,7 +37,8 @@ pub(super) struct Selection {
 /// Returns the files to copy, given the `public` pages.
 pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Result<Selection> {
     let all = files_below(&import.from, &mut import.report)?;
-    let (mut names, commit) = (Names::new(&import.from), Commit::of(&import.project.src())?);
+    let mut names = Names::new(&import.from);
+    let committed = Committed::among(&import.project.src(), [&import.name])?;
     // Links are resolved in a notebook of their own, exactly as a build will resolve them.
     let folder = tempfile::tempdir().context("cannot make a temporary folder")?;
     let trial = Project::at(folder.path());
@@ -54,7 +56,7 @@ pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Resul
     }
     let (used, of_hidden) = (attachments(&trial, &shown)?, attachments(&trial, &hidden)?);
     let included = read_for(&trial, &shown)?;
-    let Files { mut code, private } = files_of(&trial, &import.name, &all, &shown)?;
+    let Files { mut code, private, .. } = files_of(&trial, &import.name, &all, &shown)?;
     code.sources.extend(linked_programs(import, &used, &private, &mut names)?);
 
     let (mut selection, mut others) = (Selection::default(), Vec::new());
@@ -67,12 +69,11 @@ pub(super) fn files(import: &mut Import<'_>, public: &BTreeSet<String>) -> Resul
         if is_page(&file) {
             let is_public =
                 public.contains(&file) || included.contains(&copy) && !is_private(import, &file);
-            // A commit would get the private text of a file that git tracks, whatever its rules say.
-            let is_tracked = commit.as_ref().is_some_and(|commit| commit.tracks(&path));
             if reason.is_some() {
                 others.push(file);
                 continue;
-            } else if !is_public && is_tracked {
+            } else if !is_public && committed.has(&path) {
+                // Git must not ignore this path, so the next commit would get the private text.
                 selection.ignored.insert(file);
                 continue;
             }

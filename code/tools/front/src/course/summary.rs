@@ -1,4 +1,4 @@
-//! Reads SUMMARY.md. It belongs to the notebook's owner, and only `cargo book import` changes it.
+//! Reads SUMMARY.md. It belongs to the notebook's owner, and only commands that say so change it.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -9,6 +9,9 @@ use crate::project::{Project, clean};
 /// The record of the listed pages that git does not get because they are private, one in each line.
 /// It is committed, so that a clone can tell such a page from a mistyped path.
 pub const KEPT_FROM_GIT: &str = "own/kept-from-git.txt";
+
+/// The folder below `src/` that neither a site nor git gets.
+pub const PRIVATE_FOLDER: &str = "private/";
 
 /// The title that replaces that of a page which is left out, if other pages are nested in it.
 pub const UNTITLED: &str = "Notes";
@@ -23,13 +26,15 @@ pub enum Item {
 }
 
 /// Line of SUMMARY.md, with the lines that are nested in it.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
     pub title: String,
     /// The title as it was typed, unless it is not from SUMMARY.md.
     pub markdown: Option<String>,
     /// Path below `src/`. A line such as `- [Consensus]()` has none.
     pub page: Option<String>,
+    /// Its line in SUMMARY.md, from 1.
+    pub line: usize,
     /// Number in the sidebar, such as `[4, 1]`. Empty for a line that is no list item.
     pub number: Vec<u32>,
     pub children: Vec<Entry>,
@@ -51,23 +56,37 @@ impl Entry {
 /// Reads the table of contents, with the pages that the `project` adds and without those that it
 /// leaves out.
 pub fn contents(project: &Project) -> Result<Vec<Item>, String> {
+    let mut items = as_written(project)?;
+    let absent = absent_among(project, &items);
+    let (private, held_back) =
+        project.added().iter().partition::<Vec<_>, _>(|page| page.starts_with(PRIVATE_FOLDER));
+    for (part, pages) in [("Private", private), ("Held back", held_back)] {
+        items.extend((!pages.is_empty()).then(|| Item::Part(part.into())));
+        for page in pages {
+            let in_its_folder = page.split_once('/').map_or(&**page, |(_, rest)| rest);
+            let title = in_its_folder.trim_end_matches(".md").into();
+            items.push(Item::Entry(Entry { title, page: Some(page.clone()), ..Entry::default() }));
+        }
+    }
+    Ok(without(items, &(project.left_out() | &absent)))
+}
+
+fn as_written(project: &Project) -> Result<Vec<Item>, String> {
     let text = shell::read_text(project.src().join("SUMMARY.md"));
-    let mut items = parse(&text.map_err(|error| format!("src/SUMMARY.md: {error}"))?)?;
-    if !project.added().is_empty() {
-        items.push(Item::Part("Held back".into()));
-    }
-    for page in project.added() {
-        let in_its_folder = page.split_once('/').map_or(&**page, |(_, rest)| rest);
-        let title = in_its_folder.trim_end_matches(".md").into();
-        items.push(Item::Entry(Entry { title, page: Some(page.clone()), ..Entry::default() }));
-    }
-    Ok(without(items, &(project.left_out() | &absent_pages(project))))
+    parse(&text.map_err(|error| format!("src/SUMMARY.md: {error}"))?)
 }
 
 /// Returns the private pages that SUMMARY.md may list, and that this clone lacks.
 pub fn absent_pages(project: &Project) -> BTreeSet<String> {
+    absent_among(project, &as_written(project).unwrap_or_default())
+}
+
+fn absent_among(project: &Project, items: &[Item]) -> BTreeSet<String> {
     let record = shell::read_text(project.root().join(KEPT_FROM_GIT)).unwrap_or_default();
-    record.lines().filter(|page| !project.src().join(page).exists()).map(Into::into).collect()
+    let entries = items.iter().filter_map(Item::entry).flat_map(Entry::all);
+    let listed = entries.filter_map(|entry| entry.page.as_deref());
+    let private = listed.filter(|page| page.starts_with(PRIVATE_FOLDER)).chain(record.lines());
+    private.filter(|page| !project.src().join(page).exists()).map(Into::into).collect()
 }
 
 /// Reads the entries of the outermost level.
@@ -119,6 +138,11 @@ pub fn listed_pages(project: &Project) -> Result<Vec<String>, String> {
     Ok(read(project)?.iter().flat_map(Entry::all).filter_map(|it| it.page.clone()).collect())
 }
 
+/// Returns all entries of SUMMARY.md, in its order.
+pub fn listed_entries(project: &Project) -> Result<Vec<Entry>, String> {
+    Ok(read(project)?.iter().flat_map(Entry::all).cloned().collect())
+}
+
 /// The heading above which an owner's pages go, because updates of the course change nothing there.
 pub const OWN_PAGES_END: &str = "# Study and reference";
 
@@ -154,12 +178,14 @@ fn parse(text: &str) -> Result<Vec<Item>, String> {
         } else if let Some(entry) = link(item.unwrap_or(line.trim_start())) {
             if entry.page.as_ref().is_some_and(|page| !pages.insert(page.clone())) {
                 return refusal("this page is listed twice: remove one of its lines");
+            } else if entry.page.as_ref().is_some_and(|page| page.starts_with('/')) {
+                return refusal("a page's path leads from src/: remove the slash at its beginning");
             } else if item.is_none() && links_in(&line) > 1 {
                 return refusal(ONE_LINK);
             }
             let indentation = line.len() - line.trim_start().len();
             columns.retain(|&column| item.is_some() && column <= indentation);
-            add(&mut items, entry, item.map(|_| columns.len()));
+            add(&mut items, Entry { line: number, ..entry }, item.map(|_| columns.len()));
             columns.extend(item.map(|item| line.len() - item.len()));
         } else if item.is_some() || links_in(&line) > 0 && !line.trim_start().starts_with('#') {
             return refusal(ONE_LINK);
@@ -257,9 +283,14 @@ mod tests {
 
     #[test]
     fn a_line_that_cannot_be_read_is_refused_with_its_number() {
-        for line in
-            ["- Text", "- [B][label]", "See [B](b.md)", "[B](b.md) [C](c.md)", "[A](./a.md)"]
-        {
+        for line in [
+            "- Text",
+            "- [B][label]",
+            "See [B](b.md)",
+            "[B](b.md) [C](c.md)",
+            "[A](./a.md)",
+            "[B](/b.md)",
+        ] {
             let error = parse(&format!("- [A](a.md)\n\n{line}\n")).unwrap_err();
             assert!(error.starts_with("src/SUMMARY.md:3: "), "{line}: {error}");
         }

@@ -25,7 +25,7 @@ mod suites;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use front::course::markdown::{headings, plain};
@@ -43,6 +43,7 @@ pub use list::OwnExercise;
 pub use needs::Needs;
 pub(crate) use needs::Sources;
 pub(crate) use package::toolchain_file;
+use program::is_python;
 pub use program::{Program, is_source};
 pub use run::{Run, Target, Task, split};
 pub use suites::Suites;
@@ -53,6 +54,8 @@ pub(crate) struct Mentions {
     runs: Vec<Mention>,
     /// The files and folders to which it links, from the root of the notebook.
     links: Vec<String>,
+    /// The source files that it includes, from there too.
+    includes: Vec<String>,
     /// The numbers of the exercises that its first heading names.
     numbers: Vec<u32>,
 }
@@ -67,7 +70,7 @@ struct Mention {
     exercise: Option<u32>,
 }
 
-kept!(Mentions { runs, links, numbers });
+kept!(Mentions { runs, links, includes, numbers });
 kept!(Mention { file, line, words, exercise });
 
 impl Mentions {
@@ -89,6 +92,8 @@ impl Mentions {
         if !is_of_the_course(published.name()) {
             let file = |target: &str| file_at(published.name(), target.trim_end_matches('/'));
             mentions.links = published.links().iter().map(|link| file(&link.target)).collect();
+            let included = published.includes().into_iter().flat_map(|all| &all.read);
+            mentions.includes = included.filter(|file| is_source(file.as_ref())).cloned().collect();
             let title = headings(published.text()).first().map(|first| plain(&first.text));
             mentions.numbers = numbers::in_title(&title.unwrap_or_default());
         }
@@ -154,6 +159,11 @@ pub struct Exercises<'a> {
 impl<'a> Exercises<'a> {
     /// Looks at the folders below `src/`, and runs nothing.
     pub fn of(outline: &'a Outline<'a>) -> Self {
+        Self::with_private(outline, &BTreeSet::new())
+    }
+
+    /// Like [`Exercises::of`], but the files are shared out among the pages as if the outline lacked the `private` ones.
+    fn with_private(outline: &'a Outline<'a>, private: &BTreeSet<String>) -> Self {
         let project = outline.cache().project();
         let mut runs = Vec::new();
         for page in &outline.course.pages {
@@ -165,11 +175,37 @@ impl<'a> Exercises<'a> {
                 runs.push(Placed { page: page.clone(), place, run, exercise: *exercise });
             }
         }
-        Self {
-            outline,
-            sources: Sources::new(outline.cache()),
-            folders: Folders::read(outline),
-            runs,
+        let (sources, folders) = (Sources::new(outline.cache()), Folders::read(outline, private));
+        let mut exercises = Self { outline, sources, folders, runs };
+        exercises.give_tests_to_their_code();
+        exercises
+    }
+
+    /// Gives a test to a public page instead of a private one beside it, if it imports only code that the public page uses.
+    fn give_tests_to_their_code(&mut self) {
+        let is_test = |file: &&PathBuf| is_python(file) && python::is_named_as_tests(file);
+        let tests: Vec<_> =
+            self.folders.private_by_default.iter().filter(is_test).cloned().collect();
+        if tests.is_empty() {
+            return;
+        }
+        let mut public_code = BTreeMap::new();
+        for placed in self.runs.iter().filter(|placed| self.folders.is_public(&placed.page)) {
+            public_code
+                .extend(self.needs(&placed.run).code.into_iter().map(|file| (file, &placed.page)));
+        }
+        for (page, facts) in
+            self.outline.pages.iter().filter(|(page, _)| self.folders.is_public(page))
+        {
+            let included = facts.mentions.includes.iter();
+            public_code.extend(included.map(|file| (self.project().root().join(file), page)));
+        }
+        for test in tests {
+            let modules = self.sources.imported_by(&test);
+            let pages: Option<Vec<_>> =
+                modules.iter().map(|module| public_code.get(module)).collect();
+            let page = public_code.get(&test).or_else(|| pages?.first().copied());
+            self.folders.pages_of_sources.extend(page.map(|&page| (test, page.clone())));
         }
     }
 

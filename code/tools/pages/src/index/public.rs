@@ -11,16 +11,24 @@
 //! | which files go with private pages, so that git must not get them? | [`Files`] |
 //! | which file does a link to a folder mean? | [`linked_folder`] |
 //! | how is git told? | [`held_back`] for imported notes, and [`marked`] for all others |
+//! | what must git never ignore? | `history` |
+//! | how does a page get into the private folder? | [`moving`] |
 
 pub mod doubts;
 pub mod exposed;
 mod files;
+pub(crate) mod folder;
 mod git;
 pub mod held_back;
+mod history;
+#[cfg(test)]
+mod history_tests;
 mod ignored;
 mod inventory;
 pub mod linked_folder;
 pub mod marked;
+pub mod missing;
+pub mod moving;
 mod names;
 mod rules;
 pub(crate) mod site;
@@ -29,7 +37,7 @@ mod tests;
 pub mod uncommitted;
 pub(crate) mod uses;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use anyhow::{Error, Result};
 use front::course::{is_of_the_course, listed_pages};
@@ -43,6 +51,7 @@ use super::outline::Outline;
 pub use crate::paths::text_in;
 pub use files::Files;
 pub use git::Commit;
+pub use history::Committed;
 pub use inventory::Inventory;
 pub use names::Names;
 pub use rules::has_rules_among_pages;
@@ -51,6 +60,8 @@ pub use uses::{attachments, read_for};
 /// Why a page is private, or why an import leaves a file behind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
+    /// It is in `src/private`.
+    Folder,
     /// Its front matter says so, or may say so.
     FrontMatter,
     /// Git ignores it.
@@ -67,6 +78,7 @@ impl Reason {
     /// Returns the words that follow "left out".
     pub fn in_words(self) -> &'static str {
         match self {
+            Self::Folder => "because it is in the private folder",
             Self::FrontMatter => "because of front matter",
             Self::Ignored => "because of git's ignore rules",
             Self::HeldBack => "until an import releases what it has held back",
@@ -119,12 +131,18 @@ impl Publication {
 
     /// Returns the notebook with only the owner's pages that are public by these rules, and that can be read.
     pub fn own_pages(project: &Project, names: &mut Names) -> Result<Project> {
-        let mut left_out: BTreeSet<_> = Self::with(project, names)?.private.into_keys().collect();
+        let private = Self::with(project, names)?.private.into_keys().collect();
+        let own = Self::readable_own_pages(project)?;
+        Ok(own.without_pages(own.left_out() | &private))
+    }
+
+    /// Returns the notebook with only the owner's pages that can be read, be they public or not.
+    pub(crate) fn readable_own_pages(project: &Project) -> Result<Project> {
         let is_unread = |page: &String| {
             is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
         };
-        left_out.extend(listed_pages(project).map_err(Error::msg)?.into_iter().filter(is_unread));
-        Ok(project.without_pages(left_out))
+        let listed = listed_pages(project).map_err(Error::msg)?;
+        Ok(project.without_pages(listed.into_iter().filter(is_unread).collect()))
     }
 
     /// Reads the public pages, with or without their `solutions`. Fails if it is in doubt what is public.
@@ -147,7 +165,7 @@ impl Publication {
 
 /// Returns why the page with this name and this text is private, if it is. A page in doubt counts as private.
 pub fn reason_for_page(names: &mut Names, name: &str, text: &str) -> Result<Option<Reason>> {
-    // Git's rules do not apply to the files that it tracks, such as the course's.
+    // An owner's rule such as `index.md` must not hide a page of the course.
     let by_name = if is_of_the_course(name) { None } else { names.reason(name)? };
     Ok(by_name.or(says_it_is_private(text).then_some(Reason::FrontMatter)))
 }

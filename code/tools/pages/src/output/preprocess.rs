@@ -17,6 +17,7 @@ use anyhow::{Context as _, Error, Result, bail};
 use front::course::listed_pages;
 use front::owner;
 use front::project::Project;
+use notes::document::Document;
 use notes::include;
 use notes::page::Page;
 use serde_json::{Value, json};
@@ -33,7 +34,7 @@ use super::{
 use crate::index::outline::{self, Outline};
 use crate::index::public::held_back::HeldBack;
 use crate::index::public::site::{self, ALSO_PUBLISH, Copies};
-use crate::index::public::{Publication, Reason, exposed, marked, uses};
+use crate::index::public::{Publication, Reason, exposed, folder, marked, missing, uses};
 use crate::index::withheld::Withheld;
 use crate::paths::published;
 use crate::steps::{Files, Needed, Steps, Top, add_modules, runs};
@@ -72,7 +73,9 @@ pub fn run(project: &Project) -> Result<()> {
     }
     // The owner waits for a partial build, and a whole one follows it.
     if context["config"]["preprocessor"]["notebook"][ONLY].is_null() {
-        marked::keep_from_git(project)?;
+        missing::create_pages(project)?;
+        let first_kept = marked::keep_from_git(project)?;
+        first_kept.iter().chain(&exposed::warnings(project)?).for_each(|line| eprintln!("{line}"));
     }
     let answer = match context["renderer"].as_str() {
         Some("test") => test(project, &context["config"])?,
@@ -141,7 +144,7 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     let mut stage = Stage::of(project, config)?;
     let settings = Settings::with_keys(|name| text_of(&keys[name]))?;
     let is_preview = keys[PREVIEW] == true;
-    let project = &if is_preview { with_held_back(project)? } else { project.clone() };
+    let project = &if is_preview { with_unlisted(project)? } else { project.clone() };
     let publication = Publication::of(project)?;
     let project = if is_preview { project } else { &publication.project };
 
@@ -173,8 +176,9 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
         warnings.extend(its_warnings);
         Ok(())
     })?;
-    if let Some(page) = stage.add_not_found(project, config)? {
-        needed.used.add(uses::of_finished(&outline.reader, &page, &page)?.0);
+    let not_found = stage.add_not_found(project, config)?;
+    if let Some(page) = &not_found {
+        needed.used.add(uses::of_finished(&outline.reader, page, page)?.0);
     }
     dead_links::warn(&warnings, &project.target())?;
 
@@ -186,7 +190,8 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
         let script = prose::script(&outline, &listed(&mut book)?, &contents, search)?;
         made.insert(prose::FILE.into(), script.into_bytes());
         let copies = site::copies(project, &used, &also_published(keys)?, &withheld)?;
-        report(&publication, &outline, config, &copies, &withheld)?;
+        let not_found = not_found.as_ref().map(Document::below_src);
+        report(&publication, &outline, config, &copies, not_found, &withheld)?;
         copies
     } else {
         partial::leave_out_the_rest(&mut book, config)?;
@@ -201,16 +206,17 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     book::with_contents(book, &contents)
 }
 
-/// Returns the notebook with the pages that imports have held back. SUMMARY.md is committed, so it
-/// cannot name them.
-fn with_held_back(project: &Project) -> Result<Project> {
+/// Returns the notebook with the pages of the private folder, and those that imports have held back. SUMMARY.md is
+/// committed, so it need not name them.
+fn with_unlisted(project: &Project) -> Result<Project> {
     let listed = BTreeSet::from_iter(listed_pages(project).map_err(Error::msg)?);
-    let mut pages: Vec<_> = HeldBack::read(project.root())?.pages.into_iter().collect();
+    let mut pages = HeldBack::read(project.root())?.pages;
+    pages.extend(folder::pages(project));
     // The owner may have deleted one since.
     pages.retain(|page| {
         !listed.contains(page) && Page::read(project, &project.src().join(page)).is_ok()
     });
-    Ok(project.with_pages(pages))
+    Ok(project.with_pages(pages.into_iter().collect()))
 }
 
 /// Returns the paths that book.toml names for the site.
@@ -221,11 +227,13 @@ fn also_published(keys: &Value) -> Result<Vec<String>> {
 }
 
 /// Renews the owner's index, and tells them what the site leaves out, and where a commit would differ from it.
+/// `not_found` is the owner's page for wrong addresses.
 fn report(
     publication: &Publication,
     outline: &Outline<'_>,
     config: &Value,
     copies: &Copies,
+    not_found: Option<&str>,
     withheld: &Withheld,
 ) -> Result<()> {
     let project = &publication.project;
@@ -241,7 +249,8 @@ fn report(
     if is_preview {
         return Ok(());
     }
-    let has_page = |page: &str| outline.pages.contains_key(page);
+    let has_page =
+        |page: &str| outline.pages.contains_key(page) || not_found.is_some_and(|name| name == page);
     let mut lines = Vec::from_iter(left_out::note(publication, &has_page, copies)?);
     for (page, _) in publication.private.iter().filter(|(_, why)| **why == Reason::HeldBack) {
         lines.push(format!(
@@ -250,7 +259,8 @@ fn report(
     }
     // These questions to git would slow down each save.
     if !is_served(config) {
-        lines.extend(exposed::warnings(project)?);
+        let is_published = |file: &str| has_page(file) || copies.contains_key(file);
+        lines.extend(exposed::strays(publication, &is_published)?);
         lines.extend(exposed::of_ignored(project, copies.keys())?);
     }
     lines.iter().for_each(|line| eprintln!("{line}"));

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::Result;
 use front::course::markdown::decoded;
-use front::course::{KEPT_FROM_GIT, absent_pages, is_of_the_course};
+use front::course::{KEPT_FROM_GIT, PRIVATE_FOLDER, absent_pages, is_of_the_course};
 use front::project::Project;
 use notes::dialects::{FrontMatter, property, without_comments};
 use notes::document::Document;
@@ -84,7 +84,8 @@ impl<'a> Vault<'a> {
             return false;
         }
         self.cache.depend_on(&[format!("src/{page}")]);
-        self.cache.project().left_out().contains(page)
+        page.starts_with(PRIVATE_FOLDER)
+            || self.cache.project().left_out().contains(page)
             || FrontMatter::of(&self.cache.inputs.text(page)).is_private() == Ok(true)
             || self.records().0.entry_for(page).is_some()
     }
@@ -95,9 +96,12 @@ impl<'a> Vault<'a> {
             || self.may_lack(folder) && !self.cache.project().src().join(folder).exists()
     }
 
-    /// Returns whether a missing page may be a private one, because this is a clone, and its folder has such pages.
+    /// Returns whether a missing page may be a private one: it is in the private folder, or this is a clone, and its folder
+    /// has such pages.
     pub(super) fn may_lack(&self, page: &str) -> bool {
-        self.records().1.says(HAS_PRIVATE_PAGES, page) && !HeldBack::is_here(self.cache.project())
+        let project = self.cache.project();
+        page.starts_with(PRIVATE_FOLDER) && !self.lists(page)
+            || self.records().1.says(HAS_PRIVATE_PAGES, page) && !HeldBack::is_here(project)
     }
 
     /// Returns whether a link that finds no file names a page that is known to be private.

@@ -23,7 +23,7 @@ pub(super) fn git(fixture: &Fixture, line: &str) -> String {
 pub(super) fn repository(files: &[(&str, &str)]) -> Fixture {
     let fixture = notebook(files);
     git(&fixture, "init --quiet");
-    write(&fixture, ".gitignore", "/v/\n");
+    write(&fixture, ".gitignore", "/v/\n/code/target/\n");
     fixture
 }
 
@@ -119,11 +119,15 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     assert!(
         !summary.contains("job") && read(&fixture, "own/private/unlisted.txt").contains("SECRET")
     );
-    git(&fixture, report.lines().find_map(|line| line.strip_prefix("    git ")).expect(&report));
+    let advised = report.lines().find_map(|line| line.strip_prefix("    cargo book private "));
+    let paths = pages::index::exercises::split(advised.expect(&report)).unwrap();
+    let paths: Vec<_> =
+        paths.iter().map(|path| fixture.project().root().join(path).into()).collect();
+    pages::index::public::moving::run(fixture.project(), &paths).unwrap();
     let commit = staged(&fixture);
     assert!(!commit.contains("SECRET"), "{commit}");
     assert!(
-        read(&fixture, "src/v/job/a.png") == "SECRET"
+        read(&fixture, "src/private/v/job/a.png") == "SECRET"
             && !import(&fixture, "src/v").0.contains("warning")
     );
 }

@@ -6,7 +6,7 @@
 //! - it is a program as a whole, with a `main.py` or a `Cargo.toml`, or
 //! - a public page links to it, or to a source file in it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use front::course::is_of_the_course;
@@ -22,12 +22,15 @@ use crate::paths::with_slashes;
 const MAIN_PAGES: [&str; 2] = ["index", "readme"];
 
 /// The pages and the source files below `src/`.
+#[derive(Default)]
 pub(super) struct Folders {
     src: PathBuf,
     /// The pages of each folder that has any.
     pages: BTreeMap<PathBuf, Vec<FolderPage>>,
     /// The page of each source file that has one, below `src/`.
     pub(super) pages_of_sources: BTreeMap<PathBuf, String>,
+    /// The source files that belong to a private page only because it lies beside them, and so does a public one.
+    pub(super) private_by_default: Vec<PathBuf>,
 }
 
 struct FolderPage {
@@ -39,25 +42,25 @@ struct FolderPage {
 }
 
 impl Folders {
-    pub(super) fn read(outline: &Outline<'_>) -> Self {
+    /// The pages of the outline count as public, apart from the `private` ones.
+    pub(super) fn read(outline: &Outline<'_>, private: &BTreeSet<String>) -> Self {
         let project = outline.cache().project();
         let src = project.src();
-        let mut folders =
-            Self { src: src.clone(), pages: BTreeMap::new(), pages_of_sources: BTreeMap::new() };
+        let mut folders = Self { src: src.clone(), ..Self::default() };
         let mut sources = Vec::new();
         for file in walk(&src, &|_| true) {
             let path = with_slashes(file.strip_prefix(&src).unwrap_or(&file));
             if is_source(&file) {
                 sources.extend((!is_of_a_grader(&file)).then_some(file));
             } else if path.ends_with(".md") && path != "SUMMARY.md" {
-                let is_public =
-                    outline.pages.contains_key(&path) || is_of_the_course(&format!("src/{path}"));
+                let is_public = outline.pages.contains_key(&path) && !private.contains(&path)
+                    || is_of_the_course(&format!("src/{path}"));
                 let page = FolderPage { stem: stem_of(&file), path, is_public };
                 folders.pages.entry(folder_of(&file).into()).or_default().push(page);
             }
         }
         let mut linked = BTreeMap::new();
-        for (page, facts) in &outline.pages {
+        for (page, facts) in outline.pages.iter().filter(|(page, _)| !private.contains(*page)) {
             for target in facts.mentions.links.iter().map(|link| project.root().join(link)) {
                 let folder = if is_source(&target) { folder_of(&target).into() } else { target };
                 linked.entry(folder).or_insert(page);
@@ -66,7 +69,23 @@ impl Folders {
         let with_page = |file: PathBuf| Some((folders.page_of(&file, &linked)?, file));
         let found: Vec<_> = sources.into_iter().filter_map(with_page).collect();
         folders.pages_of_sources = found.into_iter().map(|(page, file)| (file, page)).collect();
+        let by_default =
+            folders.pages_of_sources.keys().filter(|file| folders.is_private_by_default(file));
+        folders.private_by_default = by_default.cloned().collect();
         folders
+    }
+
+    /// Returns whether a page below `src/` is public.
+    pub(super) fn is_public(&self, page: &str) -> bool {
+        let beside = self.pages.get(folder_of(&self.src.join(page)));
+        beside.into_iter().flatten().any(|other| other.path == page && other.is_public)
+    }
+
+    fn is_private_by_default(&self, file: &Path) -> bool {
+        let Some((_, pages)) = self.nearest(file) else { return false };
+        let is_namesake = |page: &FolderPage| page.stem == stem_of(file);
+        !self.is_among_private_pages(file)
+            && chosen(pages, file).is_some_and(|page| !page.is_public && !is_namesake(page))
     }
 
     /// `linked` has the paths to which public pages link, each with such a page.

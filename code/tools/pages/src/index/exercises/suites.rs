@@ -3,15 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use anyhow::{Error, Result};
-use front::course::{is_of_the_course, listed_pages};
+use anyhow::Result;
 use front::project::Project;
 
 use super::program::{MANIFEST, is_python};
 use super::{Exercises, Program, Run, graded, package};
 use crate::index::outline::Outline;
-use crate::index::public::Names;
-use crate::paths::text_in;
+use crate::index::public::{Names, Publication};
 
 /// The tests of the owner's pages, be these public or not: a run for each package and each file of Python that has any.
 #[derive(Debug, Default)]
@@ -21,12 +19,10 @@ impl Suites {
     /// Reads the owner's pages and the code beside them, and runs nothing.
     pub fn of(project: &Project) -> Result<Self> {
         // A page that cannot be read fails a test of its own.
-        let is_unread = |page: &String| {
-            is_of_the_course(&format!("src/{page}")) || text_in(&project.src().join(page)).is_none()
-        };
-        let listed = listed_pages(project).map_err(Error::msg)?;
-        let own = project.without_pages(listed.into_iter().filter(is_unread).collect());
-        Ok(Exercises::of(&Outline::read(&own, true)?).suites())
+        let own = Publication::readable_own_pages(project)?;
+        // Git gets the tests of public pages, so both must agree on which those are.
+        let private = Publication::of(&own)?.private.into_keys().collect();
+        Ok(Exercises::with_private(&Outline::read(&own, true)?, &private).suites())
     }
 
     /// Returns each package or file with its page below `src/`.

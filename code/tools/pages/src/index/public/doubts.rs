@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use anyhow::Result;
-use front::course::is_of_the_course;
+use front::course::{PRIVATE_FOLDER, is_of_the_course};
 use front::project::Project;
 use notes::dialects::{
     Comments, FrontMatter, broken_html_comment, visible, without_front_matter,
@@ -13,8 +13,9 @@ use notes::dialects::{
 use notes::document::Document;
 use notes::problem::Problem;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
+use snippets::editable::editors;
 
-use super::{Names, Reason, says_it_is_private};
+use super::{Names, Reason, folder, says_it_is_private};
 use crate::read::Vault;
 
 const ESCAPE: &str = "To show these signs, write `\\%%` or put them into backticks";
@@ -26,6 +27,7 @@ pub fn of_page(project: &Project, page: &Document) -> Vec<Problem> {
         of_marks(page),
         of_html_comments(page),
         of_includes(project, page),
+        of_private_folder(project, page),
         of_revealed_text(project, page),
     ];
     found.into_iter().flatten().chain(idle_marks(page)).collect()
@@ -79,11 +81,40 @@ fn mark_between_backticks(page: &Document, comments: &[Range<usize>]) -> Option<
 
 fn of_includes(project: &Project, page: &Document) -> Option<Problem> {
     let is_private = |file: &str| {
-        shell::read_text(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
+        folder::contains(file)
+            || shell::read_text(project.root().join(file)).is_ok_and(|it| says_it_is_private(&it))
     };
     let (file, line) = parts(page).into_iter().find(|(file, _)| is_private(file))?;
     // The page's own file decides, because an include in its first line brings front matter along.
     (!is_private(page.name())).then(|| private_part(page.name(), &file, line))
+}
+
+/// Finds a file of the private folder whose text a public page would show, by an include or in an editor.
+fn of_private_folder(project: &Project, page: &Document) -> Option<Problem> {
+    let mut included = page.includes().into_iter().flat_map(|all| &all.read);
+    if !included.any(|file| folder::contains(file)) && !page.text().contains(PRIVATE_FOLDER) {
+        return None;
+    }
+    let own_text = shell::read_text(project.root().join(page.name())).unwrap_or_default();
+    if folder::contains(page.name()) || says_it_is_private(&own_text) {
+        return None;
+    }
+    let shown = without_html_comments(&visible(page));
+    let lines = (1..).zip(shown.text().lines()).filter(|(_, line)| !line.trim().is_empty());
+    let mut origins = lines.map(|(number, _)| shown.origin(shown.line(number).start));
+    // `of_includes` reports Markdown.
+    let is_private = |file: &str| folder::contains(file) && !file.ends_with(".md");
+    if let Some(origin) = origins.find(|origin| is_private(origin.file)) {
+        return Some(private_part(page.name(), origin.file, origin.line_of_page));
+    }
+    let all_editors = editors(&shown).into_iter().filter_map(|found| found.editor.ok());
+    let files =
+        all_editors.flat_map(|editor| [Some(editor.main), editor.starter, editor.bare_starter]);
+    let file = files.flatten().find(|file| is_private(file))?;
+    Some(Problem::new(
+        page.name(),
+        format!("this page is public, but its editor shows {file}, which is private"),
+    ))
 }
 
 /// Finds included words that their own file hides: its front matter, or lines from inside a comment.

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::Result;
-use front::course::is_of_the_course;
+use front::course::{PRIVATE_FOLDER, is_of_the_course};
 use front::project::Project;
 use notes::document::Document;
 use notes::page::Page;
@@ -24,6 +24,10 @@ use crate::paths::{folded, text_in};
 pub struct Files {
     /// Those that go with private text, and that no public page needs.
     pub private: BTreeSet<String>,
+    /// Those that are not private, although no public page needs them, and the pages that are neither private nor listed.
+    pub(super) unused: BTreeSet<String>,
+    /// The files outside `src/` that only private text uses, from the root of the notebook.
+    pub(super) only_for_private_text: BTreeSet<String>,
     /// The code of the public exercises. Its paths begin at the root of the notebook.
     pub code: Code,
 }
@@ -43,27 +47,39 @@ impl Files {
     ) -> Result<Self> {
         let Inventory { pages, mut files, .. } =
             Inventory::of(&outline.cache().project().src(), "");
-        files.retain(|file| !is_shipped(file));
+        files.retain(|file| !is_shipped(file) && !file.starts_with(PRIVATE_FOLDER));
         if files.is_empty() && pages.iter().all(|page| outline.pages.contains_key(page)) {
             return Ok(Self::default());
         }
         let users = Users::of(outline, &pages, names)?;
         let code = users.code(names, &files)?;
+        let Uses { public, private: of_private_text, included, .. } = &users.uses;
         files.retain(|file| {
             let name = format!("src/{file}");
-            let lists = [&users.uses.public, &code.sources, &code.required, &code.named];
+            let lists = [public, &code.sources, &code.required, &code.named];
             !lists.iter().any(|list| list.contains(&name))
-                && (before.contains(file) || users.hold_back(file))
         });
-        let is_a_private_part = |page: &String| {
-            let (name, Uses { included, public, .. }) = (format!("src/{page}"), &users.uses);
-            (before.contains(page) || included.contains(&name))
-                && !public.contains(&name)
-                && !outline.pages.contains_key(page)
-                && !is_of_the_course(&name)
-        };
-        files.extend(pages.into_iter().filter(is_a_private_part));
-        Ok(Self { private: files.into_iter().collect(), code })
+        let (mut private, mut unused): (BTreeSet<_>, BTreeSet<_>) =
+            files.into_iter().partition(|file| before.contains(file) || users.hold_back(file));
+        unused.retain(|file| !code.data.contains(&format!("src/{file}")));
+        for page in pages {
+            let name = format!("src/{page}");
+            if public.contains(&name)
+                || outline.pages.contains_key(&page)
+                || is_of_the_course(&name)
+                || page.starts_with(PRIVATE_FOLDER)
+            {
+                continue;
+            }
+            if before.contains(&page) || included.contains(&name) {
+                private.insert(page);
+            } else if !users.private_pages.contains(&folded(&page)) {
+                unused.insert(page);
+            }
+        }
+        let mut only_for_private_text = &(of_private_text | included) - public;
+        only_for_private_text.retain(|name| !name.starts_with("src/"));
+        Ok(Self { private, unused, only_for_private_text, code })
     }
 }
 

@@ -33,6 +33,11 @@ pub(super) fn place_of(folder: &Path) -> Result<Place> {
     }
 }
 
+/// Returns whether a repository has a folder.
+pub(super) fn is_inside(folder: &Path) -> Result<bool> {
+    Ok(repository_around(folder).is_some() && place_of(folder)? == Place::Inside)
+}
+
 /// Returns the nearest `.git` in or above a folder.
 pub(super) fn repository_around(folder: &Path) -> Option<PathBuf> {
     let real = folder.canonicalize().ok()?;
@@ -72,7 +77,27 @@ fn refuse<T>(folder: &Path, output: &Output) -> Result<T> {
     )
 }
 
-/// The files below `src/` that a commit has or may get, by their paths from there.
+/// Returns whether a rule of git's matches a file below a folder. The file need not exist.
+pub(super) fn has_rule_for(folder: &Path, file: &str) -> Result<bool> {
+    if !is_inside(folder)? {
+        return Ok(false);
+    }
+    let output = run(folder, &["check-ignore", "--quiet", "--no-index", &format!("./{file}")]);
+    Ok(output.context("cannot start git")?.status.success())
+}
+
+/// Takes these files below a folder out of the index, if it has them.
+pub(super) fn untrack(folder: &Path, files: &BTreeSet<String>) -> Result<()> {
+    const FILES_PER_COMMAND: usize = 100;
+    let command = "--literal-pathspecs rm -r --cached --force --ignore-unmatch --quiet --";
+    for some in Vec::from_iter(files).chunks(FILES_PER_COMMAND) {
+        let words = command.split(' ').chain(some.iter().map(|file| file.as_str()));
+        answer(folder, run(folder, &Vec::from_iter(words)))?;
+    }
+    Ok(())
+}
+
+/// The files below a folder that a commit has or may get, by their paths from there.
 pub struct Commit {
     tracked: BTreeSet<String>,
     /// Those that `git add --all` would stage.
@@ -80,9 +105,9 @@ pub struct Commit {
 }
 
 impl Commit {
-    /// Asks git about the folder `src`. Returns `None` if no repository has that.
+    /// Asks git about a folder, such as `src`. Returns `None` if no repository has that.
     pub fn of(src: &Path) -> Result<Option<Self>> {
-        if place_of(src)? != Place::Inside {
+        if !is_inside(src)? {
             return Ok(None);
         }
         let list = |which: &[&str]| paths(src, run(src, &[&["ls-files", "-z"], which].concat()));
@@ -118,7 +143,7 @@ pub(super) struct Rules {
 
 /// Returns the rules for a folder that no clone gets. Returns `None` if no repository has the folder.
 pub(super) fn local_rules(folder: &Path) -> Result<Option<Rules>> {
-    if place_of(folder)? != Place::Inside {
+    if !is_inside(folder)? {
         return Ok(None);
     }
     let asked = ["rev-parse", "--git-path", "info/exclude", "--git-dir", "--show-prefix"];

@@ -57,11 +57,11 @@ impl HeldBack {
         self.paths.entry_for(file)
     }
 
-    /// Stores the record, and makes git ignore all that it names.
+    /// Stores the record, and makes git ignore all that it names and that no commit has.
     pub fn write(&self, project: &Project) -> Result<()> {
         let record = json!({ "paths": self.paths.all(), "pages": self.pages });
         write_private(project, PRIVATE_RECORD, &format!("{record:#}\n"))?;
-        self.paths.tell_git(project, OF_IMPORTS)
+        self.paths.tell_git(project, OF_IMPORTS).map(drop)
     }
 }
 

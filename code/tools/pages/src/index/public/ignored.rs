@@ -1,4 +1,7 @@
-//! Asks git which files it ignores. So `.git/info/exclude` and the owner's global rules count, and a tracked file is never ignored.
+//! Asks git which files it ignores. So `.git/info/exclude` and the owner's global rules count.
+//!
+//! The rules apply to a page even if git tracks it. Any other tracked file is not ignored, because `git add --force` is how an
+//! owner publishes one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -14,7 +17,8 @@ use super::rules::without_our_rules;
 use crate::paths::{composed, with_slashes};
 
 /// The notebook's own rules for `src/`, which name only what editors and tools write.
-const SHIPPED: [&str; 7] = [
+const SHIPPED: [&str; 8] = [
+    "/src/private/",
     "/src/**/.*",
     "/src/**/*~",
     "/src/**/\\#*\\#",
@@ -60,9 +64,8 @@ impl Ignored {
 }
 
 fn ignored_in(tree: &Path) -> Result<Option<BTreeSet<PathBuf>>> {
-    let mut list = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"]
-        .map(OsString::from)
-        .to_vec();
+    let command = "ls-files -z -t --cached --others --ignored --exclude-standard --directory";
+    let mut list: Vec<_> = command.split(' ').map(OsString::from).collect();
     let output = match git::place_of(tree)? {
         Place::NoGit => return Ok(None),
         Place::Inside => git::run(tree, &list),
@@ -72,7 +75,12 @@ fn ignored_in(tree: &Path) -> Result<Option<BTreeSet<PathBuf>>> {
             without_repository(tree, &list)
         }
     };
-    Ok(Some(git::paths(tree, output)?.iter().map(PathBuf::from).collect()))
+    let ignored_path = |line: &String| {
+        let (status, path) = line.split_once(' ')?;
+        let is_tracked = status != "?";
+        (!is_tracked || path.ends_with(".md")).then(|| PathBuf::from(path))
+    };
+    Ok(Some(git::paths(tree, output)?.iter().filter_map(ignored_path).collect()))
 }
 
 /// Runs git in a folder that is no repository, by lending it an empty one.

@@ -49,4 +49,9 @@ impl Inventory {
         }
         inventory
     }
+
+    /// Returns all its files and folders.
+    pub(crate) fn into_all(self) -> Vec<String> {
+        [self.pages, self.files, self.dotted, self.of_tools].concat()
+    }
 }

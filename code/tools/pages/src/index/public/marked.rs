@@ -6,13 +6,16 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Error, Result};
-use front::course::{KEPT_FROM_GIT, absent_pages, is_of_the_course, listed_pages};
+use front::course::{KEPT_FROM_GIT, PRIVATE_FOLDER, absent_pages, is_of_the_course, listed_pages};
 use front::project::Project;
 use shell::update;
 
 use super::held_back::{HeldBack, write_private};
 use super::rules::{OF_BUILDS, Paths};
-use super::{Files, Inventory, Names, Publication, Reason, doubts, says_it_is_private, text_in};
+use super::{
+    Files, Inventory, Names, Publication, Reason, doubts, exposed, folder, says_it_is_private,
+    text_in,
+};
 use crate::index::outline::Outline;
 
 /// The paths that git has been told to ignore, one in each line.
@@ -23,28 +26,44 @@ pub(super) fn read(root: &Path) -> Paths {
     text_in(&root.join(RECORD)).unwrap_or_default().lines().map(String::from).collect()
 }
 
-/// Brings git's rules up to date.
-pub fn keep_from_git(project: &Project) -> Result<()> {
+/// Brings git's rules up to date, and returns a note on the files that it ignores from now on. Fails if git may lose a file.
+pub fn keep_from_git(project: &Project) -> Result<Option<String>> {
+    folder::seal(project)?;
     let (old, held_back) = (read(project.root()), HeldBack::read(project.root())?);
-    let Inventory { mut pages, of_tools, .. } = Inventory::of(&project.src(), "");
+    let Inventory { mut pages, mut of_tools, .. } = Inventory::of(&project.src(), "");
+    let has_folder = pages.iter().any(|page| page.starts_with(PRIVATE_FOLDER));
+    of_tools.retain(|path| !path.starts_with(PRIVATE_FOLDER));
     pages.retain(|page| {
         !is_of_the_course(&format!("src/{page}"))
+            && !page.starts_with(PRIVATE_FOLDER)
             && held_back.entry_for(page).is_none()
             && text_in(&project.src().join(page)).is_some_and(|text| says_it_is_private(&text))
     });
     // A mistake in a public page may prevent the decision on the files, but must expose nothing.
-    let has_nothing = pages.is_empty() && old.all().iter().all(|path| of_tools.contains(path));
+    let has_nothing =
+        !has_folder && pages.is_empty() && old.all().iter().all(|path| of_tools.contains(path));
     let files = if has_nothing { Ok(BTreeSet::new()) } else { private_files(project, &old) };
     let mut new: Paths = pages.iter().chain(&of_tools).cloned().collect();
     new.extend(files.as_ref().unwrap_or(old.all()).iter().cloned());
+    let mut first_kept = Vec::new();
     if !new.all().is_empty() || !old.all().is_empty() {
         // The record always covers our rules, or one of them would be taken for the owner's.
         store(project, old.all().union(new.all()))?;
-        new.tell_git(project, OF_BUILDS)?;
+        let ignored = new.tell_git(project, OF_BUILDS)?;
         store(project, new.all().iter())?;
+        first_kept.extend(ignored.all().difference(old.all()).cloned());
+        first_kept.retain(|path| !of_tools.contains(path) && held_back.entry_for(path).is_none());
     }
     note_listed(project, pages)?;
-    files.map(drop)
+    exposed::refuse_loss(project)?;
+    files?;
+    Ok((!first_kept.is_empty()).then(|| {
+        format!(
+            "note: from now on, git ignores these files, which are private or go with private text, so keep a backup of them: {}. \
+             A file is released when a public page uses it.",
+            exposed::listed(&first_kept)
+        )
+    }))
 }
 
 fn private_files(project: &Project, old: &Paths) -> Result<BTreeSet<String>> {
@@ -73,7 +92,6 @@ fn store<'a>(project: &Project, paths: impl Iterator<Item = &'a String>) -> Resu
 
 /// Tells clones which of the listed pages they lack because these are `private`, or because git ignores them.
 fn note_listed(project: &Project, mut private: Vec<String>) -> Result<()> {
-    let mut lacking = absent_pages(project);
     let listed = listed_pages(project).map_err(Error::msg)?;
     let mut names = Names::new(project.root());
     for page in &listed {
@@ -82,11 +100,20 @@ fn note_listed(project: &Project, mut private: Vec<String>) -> Result<()> {
             private.push(page.clone());
         }
     }
-    lacking.extend(listed.into_iter().filter(|page| private.contains(page)));
+    private.retain(|page| listed.contains(page));
+    note_lacking(project, private)
+}
+
+/// Records these listed `private` pages, beside those that are recorded and absent.
+pub(super) fn note_lacking(project: &Project, private: Vec<String>) -> Result<()> {
+    let mut lacking = absent_pages(project);
+    // The path says enough.
+    lacking.retain(|page| !page.starts_with(PRIVATE_FOLDER));
     // An absent page counts as unlisted, so only the text shows whether its line is still there.
     let summary = text_in(&project.src().join("SUMMARY.md")).unwrap_or_default();
     let summary = front::course::markdown::decoded(&summary);
-    lacking.retain(|page| private.contains(page) || summary.contains(page));
+    lacking.retain(|page| summary.contains(page));
+    lacking.extend(private);
     let (file, lines) = (project.root().join(KEPT_FROM_GIT), lacking.iter());
     match lines.flat_map(|page| [page, "\n"]).collect::<String>() {
         text if !text.is_empty() => update(&file, text),

@@ -1,5 +1,5 @@
-//! The pages and files that are private because of their paths: other versions, dot-files, and what an
-//! import has held back or git ignores.
+//! The pages and files that are private because of their paths: the private folder, other versions, dot-files,
+//! and what an import has held back or git ignores.
 
 use std::path::{Path, PathBuf};
 
@@ -9,8 +9,8 @@ use notes::conventions::is_other_version;
 use super::Reason;
 use super::held_back::HeldBack;
 use super::ignored::Ignored;
-use super::marked;
 use super::rules::Paths;
+use super::{folder, marked};
 
 /// The rules for the files below a folder.
 pub struct Names {
@@ -37,6 +37,8 @@ impl Names {
     pub fn reason(&mut self, name: &str) -> Result<Option<Reason>> {
         if is_other_version(name) {
             return Ok(Some(Reason::Backup));
+        } else if folder::contains(name) {
+            return Ok(Some(Reason::Folder));
         } else if name.split('/').any(|part| part.starts_with('.')) {
             return Ok(Some(Reason::Dot));
         }

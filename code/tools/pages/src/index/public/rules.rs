@@ -8,6 +8,7 @@ use front::project::Project;
 use shell::replace;
 
 use super::git::{Rules, local_rules};
+use super::history;
 use crate::paths::composed;
 
 /// The first line of the rules for what imports have held back.
@@ -56,16 +57,20 @@ impl Paths {
         folders.chain([&*file]).find_map(|path| self.composed.get(path)).map(String::as_str)
     }
 
-    /// Makes git ignore these paths, in place of the earlier rules with this `heading`.
-    pub(super) fn tell_git(&self, project: &Project, heading: &str) -> Result<()> {
+    /// Makes git ignore those of these paths that no commit has, in place of the earlier rules with this `heading`.
+    /// Returns the paths that it ignores.
+    pub(super) fn tell_git(&self, project: &Project, heading: &str) -> Result<Self> {
         let file = project.src().join(".gitignore");
         let among_pages = Rules { file, start: String::new(), tree: String::new() };
         // Without a repository, only this file protects against a later `git init`.
         let Some(local) = local_rules(&project.src())? else {
-            return self.write(&among_pages, heading);
+            self.write(&among_pages, heading)?;
+            return Ok(self.clone());
         };
-        self.write(&local, heading)?;
-        Self::default().write(&among_pages, heading)
+        let safe = history::safe_to_ignore(&project.src(), self)?;
+        safe.write(&local, heading)?;
+        Self::default().write(&among_pages, heading)?;
+        Ok(safe)
     }
 
     fn write(&self, Rules { file, start, tree }: &Rules, heading: &str) -> Result<()> {

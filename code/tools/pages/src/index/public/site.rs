@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
+use front::course::PRIVATE_FOLDER;
 use front::project::{Project, clean};
 
 use super::{Inventory, Names};
@@ -29,16 +30,16 @@ pub(crate) type Copies = BTreeMap<String, PathBuf>;
 pub(crate) struct Used {
     /// Those that a browser loads: pictures, the targets of links, and what these load in turn.
     pub(crate) linked: BTreeSet<String>,
-    /// The code that the pages run, and the files that they include in full.
-    pub(crate) read: BTreeSet<String>,
+    /// Those that the pages include in full. Of a program that they only run, readers get the output.
+    pub(crate) shown: BTreeSet<String>,
 }
 
-crate::cache::kept!(Used { linked, read });
+crate::cache::kept!(Used { linked, shown });
 
 impl Used {
     pub(crate) fn add(&mut self, more: Self) {
         self.linked.extend(more.linked);
-        self.read.extend(more.read);
+        self.shown.extend(more.shown);
     }
 }
 
@@ -49,14 +50,14 @@ pub(crate) fn of_pages(project: &Project, used: &Used, withheld: &Withheld) -> R
     folders.extend((!project.added().is_empty()).then(|| project.root().join(PRIVATE_ATTACHMENTS)));
     let (secret, mut names) = (withheld.files(project), Names::new(project.root()));
     let mut copies = Copies::new();
-    for name in used.linked.union(&used.read) {
+    for name in used.linked.union(&used.shown) {
         let Some(file) = name.strip_prefix("src/") else { continue };
         let mut places = folders.iter().map(|folder| folder.join(file));
         let Some(original) = places.find(|place| place.is_file()) else { continue };
         if stands_for_a_page(project, file) || secret.contains(file) {
             continue;
         }
-        // Readers need no copy of what a page has read, so any sign of privacy keeps that back.
+        // Readers need no copy of what a page shows, so any sign of privacy keeps that back.
         if used.linked.contains(name) || names.reason(name)?.is_none() {
             copies.insert(file.into(), original);
         }
@@ -111,6 +112,9 @@ fn files_named(project: &Project, name: &str) -> Result<Vec<String>> {
     let Some(file) = below.filter(|_| path.exists()).map(with_slashes) else {
         bail!("{start}, which is not a file or folder below src/: write its path from there");
     };
+    if format!("{file}/").starts_with(PRIVATE_FOLDER) {
+        bail!("{start}, but no site gets anything of src/{PRIVATE_FOLDER}: move it out of there");
+    }
     if path.is_file() {
         if file.ends_with(".md") {
             bail!("{start}, but mdBook copies no Markdown: list the page in src/SUMMARY.md");

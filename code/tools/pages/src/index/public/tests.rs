@@ -40,7 +40,7 @@ fn git(fixture: &Fixture, arguments: &[&str]) {
 }
 
 #[test]
-fn a_site_gets_what_the_visible_text_links_to_shows_or_runs() {
+fn a_site_gets_what_the_visible_text_links_to_or_shows_but_not_what_it_runs() {
     let page = "![](p.png) [d](demo) <video poster='v.jpg'></video> [e](https://example.org/no.png) [b](b.html)\n\n\
         %%![](no.png)%% <!-- ![](no.png) --> `![](no.png)` no.png\n\n\
         {{#include all.txt}}\n\n{{#include part.txt:1}}\n\n{{#run main.py < no.txt}}\n";
@@ -56,8 +56,23 @@ fn a_site_gets_what_the_visible_text_links_to_shows_or_runs() {
     ]);
     assert_eq!(
         published(&notebook, &[], true).unwrap().join(" "),
-        "all.txt demo/a.css demo/font.woff demo/index.html demo/more.css lab/lab.js main.py net.py p.png v.jpg"
+        "all.txt demo/a.css demo/font.woff demo/index.html demo/more.css lab/lab.js p.png v.jpg"
     );
+}
+
+#[test]
+fn no_site_gets_a_file_of_the_private_folder() {
+    let files = "src/private/scan.png src/private/a.txt";
+    let notebook = with_page("![](private/scan.png) ![[scan.png]] [a](private/a.txt)", files);
+    assert_eq!(published(&notebook, &[], true).unwrap(), [""; 0]);
+    for named in ["private", "./private/a.txt"] {
+        assert!(published(&notebook, &[named], true).is_err(), "{named}");
+    }
+    for page in ["```rust\n{{#include private/a.rs:1}}\n```", "{{#edit private/a.rs}}"] {
+        let fixture = Fixture::new(&[("src/a.md", page), ("src/private/a.rs", "fn main() {}")]);
+        let error = Publication::of(fixture.project()).unwrap().outline(true).err().unwrap();
+        assert!(error.to_string().contains("src/private/a.rs, which is private"), "{error}");
+    }
 }
 
 #[test]
@@ -166,7 +181,8 @@ fn git_decides_what_is_ignored() {
     git(&["init", "--quiet"]);
     git(&["add", "--force", "added.md"]);
     fs::write(root.join(".git/info/exclude"), "marks.csv\n").unwrap();
-    assert_eq!(ignored(), ["logs/a.md", "marks.csv", "{{date}}.txt", "a.pdf"]);
+    git(&["add", "--force", "a.pdf"]);
+    assert_eq!(ignored(), ["logs/a.md", "added.md", "marks.csv", "{{date}}.txt"]);
 }
 
 #[test]
@@ -283,7 +299,7 @@ fn a_private_page_that_git_tracks_and_a_published_file_that_it_ignores_are_named
     git(&fixture, &["add", "src/marks.md"]);
     marked::keep_from_git(project).unwrap();
     let tracked = exposed::warnings(project).unwrap().concat();
-    assert!(tracked.ends_with("git rm -r --cached --force -- src/marks.md"), "{tracked}");
+    assert!(tracked.ends_with("cargo book private src/marks.md"), "{tracked}");
     let ignored = exposed::of_ignored(project, &["a.pdf".into(), "b.png".into()]).unwrap().unwrap();
     assert!(ignored.ends_with("git add --force -- src/a.pdf"), "{ignored}");
 }

@@ -26,6 +26,7 @@ fn problems(project: &Project, whole: &Document, shown: &Document) -> Result<Vec
             needs.code.iter().chain(&needs.input).filter(|file| file.starts_with(project.src()));
         for name in required.map(|file| project.name_of(file)) {
             let advice = match names.reason(&name)? {
+                Some(Reason::Folder) => "move it out of the private folder",
                 Some(Reason::HeldBack) => "import its folder again",
                 Some(Reason::Ignored) => "remove the rule that `git check-ignore -v` names",
                 _ => continue,

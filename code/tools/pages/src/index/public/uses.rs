@@ -8,6 +8,7 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 use front::course::markdown::decoded;
+use front::examples;
 use front::project::Project;
 use notes::dialects::{Comments, FrontMatter, visible, without_html_comments};
 use notes::document::Document;
@@ -17,8 +18,9 @@ use notes::problem::Problem;
 use snippets::editable::{Program, editors};
 
 use super::site::Used;
+use super::{folder, says_it_is_private};
 use crate::cache::kept;
-use crate::index::exercises::{Run, Sources, is_source};
+use crate::index::exercises::{Run, Sources, Target, is_source};
 use crate::paths::{beside, file_at, text_in};
 use crate::read::solutions::Solutions;
 use crate::read::{Reader, Reading, Vault, dialects};
@@ -41,12 +43,12 @@ pub(crate) fn of_finished(
     finished: &Document,
 ) -> Result<(Used, Vec<Problem>)> {
     let vault = &reader.vault;
-    let mut used = Used { linked: loaded(vault, finished), read: programs(vault, page) };
+    let mut used = Used { linked: loaded(vault, finished), shown: BTreeSet::new() };
     let shown: BTreeSet<_> = page.text().lines().map(str::trim).chain([""]).collect();
     for file in page.includes().into_iter().flat_map(|includes| &includes.read) {
         let text = || text_in(&vault.cache.project().root().join(file)).unwrap_or_default();
         if file.starts_with("src/") && text().lines().all(|line| shown.contains(line.trim())) {
-            used.read.insert(file.clone());
+            used.shown.insert(file.clone());
         }
     }
     let mut warnings = Vec::new();
@@ -60,10 +62,18 @@ pub(crate) fn of_finished(
     Ok((used, warnings))
 }
 
-/// Recognises a page under another name, such as `notes.markdown`, which would be copied with all
+/// Recognises a private file, and a page under another name, such as `notes.markdown`, which would be copied with all
 /// that is private in it. Fails if it has a solution that is to be hidden.
 fn unfit(reader: &Reader<'_>, page: &Document, file: &str) -> Result<Option<&'static str>> {
     let (lower, vault) = (file.to_lowercase(), &reader.vault);
+    let is_page_private = || {
+        let text = text_in(&vault.cache.project().root().join(page.name())).unwrap_or_default();
+        folder::contains(page.name()) || says_it_is_private(&text)
+    };
+    // Only a preview has private pages, so only it gets these files.
+    if folder::contains(file) && !file.ends_with(".md") && !is_page_private() {
+        return Ok(Some("it is in the private folder"));
+    }
     let is_like_a_page = LIKE_PAGES.iter().any(|ending| lower.ends_with(ending));
     if file.ends_with(".md") || !is_like_a_page && !lower.contains(".md.") {
         return Ok(None);
@@ -258,12 +268,13 @@ fn programs(vault: &Vault<'_>, page: &Document) -> BTreeSet<String> {
     let mut files = BTreeSet::new();
     for directive in page.directives("run") {
         let run = Run::of(project, page, &directive);
-        if run.as_ref().is_ok_and(|run| run.program().is_none()) {
+        if let Ok(Run { target: Target::Named(words), .. }) = &run {
+            files
+                .extend(examples::named_in(project, words).map(|(_, file)| project.name_of(&file)));
             continue;
         }
         // Any new file in the folder may belong to it.
         vault.cache.keep_nothing();
-        // Readers see nothing of a program's data, so a site does not get them.
         let code = run.iter().flat_map(|run| Sources::new(&vault.cache).of_run(run).code);
         files.extend(code.map(|file| project.name_of(&file)));
     }
