@@ -239,6 +239,13 @@ impl<'a> Exercises<'a> {
         self.folders.pages_of_sources.get(&self.project().root().join(file)).map(String::as_str)
     }
 
+    /// Returns the page below `src/` to which the library around a file belongs.
+    pub(crate) fn page_of_library(&self, file: &str) -> Option<&str> {
+        let file = self.project().root().join(file);
+        let mut libraries = self.folders.pages_of_libraries.iter();
+        libraries.find(|(folder, _)| file.starts_with(folder)).map(|(_, page)| page.as_str())
+    }
+
     /// Returns the programs of public pages that no page runs, and that no test therefore covers.
     pub fn unrun(&self) -> Vec<Unrun> {
         let mut covered = BTreeSet::new();

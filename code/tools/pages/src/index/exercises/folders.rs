@@ -21,6 +21,9 @@ use crate::paths::with_slashes;
 /// The names of the page that speaks for its folder, in lower case.
 const MAIN_PAGES: [&str; 2] = ["index", "readme"];
 
+/// The greatest number of source files in a folder without pages that are still read as an exercise's programs and tests.
+const MOST_SOURCES: usize = 500;
+
 /// The pages and the source files below `src/`.
 #[derive(Default)]
 pub(super) struct Folders {
@@ -31,6 +34,9 @@ pub(super) struct Folders {
     pub(super) pages_of_sources: BTreeMap<PathBuf, String>,
     /// The source files that belong to a private page only because it lies beside them, and so does a public one.
     pub(super) private_by_default: Vec<PathBuf>,
+    /// The folders without pages that have so many source files that they are libraries, such as `vendor`, each with its
+    /// page. Their files are read only if a program imports them.
+    pub(super) pages_of_libraries: Vec<(PathBuf, String)>,
 }
 
 struct FolderPage {
@@ -66,6 +72,12 @@ impl Folders {
                 linked.entry(folder).or_insert(page);
             }
         }
+        for library in folders.libraries_among(&sources) {
+            let inside: Vec<_> =
+                sources.extract_if(.., |file| file.starts_with(&library)).collect();
+            let page = folders.page_of(&inside[0], &linked);
+            folders.pages_of_libraries.extend(page.map(|page| (library, page)));
+        }
         let with_page = |file: PathBuf| Some((folders.page_of(&file, &linked)?, file));
         let found: Vec<_> = sources.into_iter().filter_map(with_page).collect();
         folders.pages_of_sources = found.into_iter().map(|(page, file)| (file, page)).collect();
@@ -73,6 +85,19 @@ impl Folders {
             folders.pages_of_sources.keys().filter(|file| folders.is_private_by_default(file));
         folders.private_by_default = by_default.cloned().collect();
         folders
+    }
+
+    /// Each is the outermost folder of its kind below a page.
+    fn libraries_among(&self, sources: &[PathBuf]) -> Vec<PathBuf> {
+        let mut sizes = BTreeMap::<&Path, usize>::new();
+        for siblings in sources.chunk_by(|one, next| one.parent() == next.parent()) {
+            let above = siblings[0].ancestors().skip(1);
+            let outermost = above.take_while(|folder| !self.pages.contains_key(*folder)).last();
+            let Some(folder) = outermost else { continue };
+            *sizes.entry(folder).or_default() += siblings.len();
+        }
+        sizes.retain(|folder, size| *size > MOST_SOURCES && folder.starts_with(&self.src));
+        sizes.into_keys().map(Path::to_owned).collect()
     }
 
     /// Returns whether a page below `src/` is public.

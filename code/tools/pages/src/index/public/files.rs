@@ -146,7 +146,7 @@ impl<'a> Users<'a> {
     /// Returns whether a file is private unless a public page needs it.
     fn hold_back(&self, file: &str) -> bool {
         let name = format!("src/{file}");
-        let page = self.exercises.page_of(&name);
+        let page = self.exercises.page_of(&name).or_else(|| self.exercises.page_of_library(&name));
         self.is_private(file)
             || self.uses.namesakes.contains(&name)
             || around(file).any(|folder| self.private_folders.contains(folder))

@@ -121,6 +121,19 @@ fn a_file_that_the_visible_text_includes_is_never_private() {
 }
 
 #[test]
+fn a_large_library_is_not_read_but_is_as_private_as_its_page() {
+    let files: Vec<_> = (0..501).map(|number| format!("src/n/vendor/{number}/main.py")).collect();
+    let with_library = |page| {
+        let library = files.iter().map(|file| (file.as_str(), "print()"));
+        Vec::from_iter(library.chain([("src/n/README.md", page), ("src/n/other.md", "")]))
+    };
+    let fixture = Fixture::new(&with_library("# Exercise 30"));
+    let outline = Outline::read(fixture.project(), true).unwrap();
+    assert_eq!(crate::index::exercises::Exercises::of(&outline).unrun().len(), 0);
+    assert_eq!(private(&with_library(PRIVATE)).len(), files.len());
+}
+
+#[test]
 fn a_doubt_stops_the_build_with_its_file_and_line() {
     for (file, text, expected) in [
         (
