@@ -39,6 +39,13 @@ impl OwnExercise {
         self.number.iter().chain(&self.further).copied()
     }
 
+    /// Returns whether one of its runs is in the same Cargo package as this program.
+    fn runs_package_of(&self, program: &Program) -> bool {
+        let Program::Cargo { package: wanted, .. } = program else { return false };
+        let mut programs = self.runs.iter().filter_map(Run::program);
+        programs.any(|own| matches!(own, Program::Cargo { package, .. } if package == wanted))
+    }
+
     /// Returns its numbers as a table shows them.
     pub(crate) fn label(&self) -> String {
         self.numbers().map(|number| number.to_string()).collect::<Vec<_>>().join(", ")
@@ -113,8 +120,11 @@ impl Exercises<'_> {
                 list[at].runs.push(program.into());
             }
         }
-        // A library with tests is an exercise too, although it has no program.
+        // A library is an exercise too, although it has no program.
         for (page, tests) in self.suites().programs() {
+            if list.iter().any(|own| own.page == page && own.runs_package_of(tests)) {
+                continue;
+            }
             let at = self.place_for(&mut list, page, Some(tests));
             if list[at].runs.is_empty() {
                 list[at].runs.push(Run::of_tests(tests.clone()));

@@ -24,7 +24,6 @@ pub(super) struct Source {
     pub(super) has_main: bool,
     pub(super) reads_input: bool,
     pub(super) catches_panics: bool,
-    has_tests: bool,
 }
 
 impl Source {
@@ -35,9 +34,6 @@ impl Source {
             let before = |by: usize| at.checked_sub(by).map_or("", |at| tokens[at].text);
             source.has_main |= token.is("main") && before(1) == "fn";
             source.reads_input |= token.is("stdin") && before(1) != ".";
-            // As in `#[test]` and `#[tokio::test]`.
-            source.has_tests |= token.is("test") && (before(1) == "[" && before(2) == "#")
-                || token.is("]") && before(1) == "test" && before(2).ends_with(':');
             source.catches_panics |= token.is("catch_unwind");
             source.modules.extend((token.is(";") && before(2) == "mod").then(|| before(1).into()));
             let Some(string) = token.text.split('"').nth(1).filter(|_| token.kind == Kind::Literal)
@@ -91,14 +87,10 @@ pub(super) fn tested_code(package: &Path) -> Vec<PathBuf> {
     all.filter(|file| is_rust(file)).collect()
 }
 
-/// Returns whether a package has a `#[test]`, or a file in its folder `tests` that should have one.
-pub(super) fn has_tests(package: &Path) -> bool {
-    // A test that the manifest declares may have a harness of its own.
-    let has_usual_harness = !read_manifest(&package.join(MANIFEST)).contains_key("test");
-    tested_code(package).iter().any(|file| {
-        has_usual_harness && folder_of(file) == package.join("tests")
-            || shell::read_text(file).is_ok_and(|text| Source::of(&text).has_tests)
-    })
+/// Returns whether a manifest only lists the members of a workspace.
+pub(super) fn is_virtual(manifest: &Path) -> bool {
+    let manifest = read_manifest(manifest);
+    manifest.contains_key("workspace") && !manifest.contains_key("package")
 }
 
 /// Returns whether a package has a library and no program.

@@ -11,7 +11,7 @@ use super::{Exercises, Program, Run, graded, package};
 use crate::index::outline::Outline;
 use crate::index::public::{Names, Publication};
 
-/// The tests of the owner's pages, be these public or not: a run for each package and each file of Python that has any.
+/// The tests of the owner's pages, be these public or not: a run for each package, and for each file of Python that has any.
 #[derive(Debug, Default)]
 pub struct Suites(BTreeMap<String, Vec<Run>>);
 
@@ -58,7 +58,7 @@ impl Exercises<'_> {
         let mut suites = Suites::default();
         for (file, page) in pages {
             // A clone lacks a private file, so it must not decide whether a public page passes.
-            if !self.has_tests(&file, imported.contains(&file))
+            if !self.is_tested(&file, imported.contains(&file))
                 || is_private(&file) && !is_private(&self.project().src().join(page))
             {
                 continue;
@@ -71,12 +71,14 @@ impl Exercises<'_> {
         suites
     }
 
-    fn has_tests(&self, file: &Path, is_imported: bool) -> bool {
+    fn is_tested(&self, file: &Path, is_imported: bool) -> bool {
         if is_python(file) {
             return self.sources.python(file).is_suite(file, is_imported);
         }
+        // Only Cargo knows whether a package has tests, so each gets a `cargo test`, and a workspace's members get one each.
         // The only test of a graded project is its grader, which may fail until the project is finished.
-        let package = super::folder_of(file);
-        file.ends_with(MANIFEST) && !graded::is_in_rust(package) && package::has_tests(package)
+        file.ends_with(MANIFEST)
+            && !package::is_virtual(file)
+            && !graded::is_in_rust(super::folder_of(file))
     }
 }

@@ -370,3 +370,24 @@ fn a_folder_with_nothing_but_tests_is_an_exercise() {
     assert_eq!(list.iter().map(|own| own.number).collect::<Vec<_>>(), [Some(31)]);
     assert_eq!(list[0].runs[0].task, Task::Test);
 }
+
+#[test]
+fn each_package_is_tested_and_listed_once() {
+    let sheet = "## Exercise 23\n\n{{#run ring/}}\n\n## Exercise 24\n";
+    let files = [
+        ("src/a/README.md", sheet),
+        ("src/a/Cargo.toml", "[workspace]"),
+        ("src/a/ring/Cargo.toml", ""),
+        ("src/a/ring/src/main.rs", "fn main() {}"),
+        ("src/b/README.md", "# Exercise 25"),
+        ("src/b/Cargo.toml", ""),
+        ("src/b/src/lib.rs", ""),
+    ];
+    asked(&files, |project, exercises| {
+        let suites = exercises.suites();
+        let tested = suites.programs().map(|(_, program)| project.name_of(program.folder()));
+        assert_eq!(tested.collect::<Vec<_>>(), ["src/a/ring", "src/b"]);
+        let rows: Vec<_> = exercises.list().iter().map(|own| (own.number, own.runs.len())).collect();
+        assert_eq!(rows, [(Some(23), 1), (Some(24), 0), (Some(25), 1)]);
+    });
+}

@@ -1,4 +1,4 @@
-//! Compiles the program of a page with Cargo.
+//! Compiles the program of a page with Cargo. For an owner's package, Cargo runs in its folder, and so reads its configuration.
 
 use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
@@ -21,10 +21,24 @@ const FOLDER: &str = "packages";
 /// Compiles the program of an owner's package that begins at `main`. If that is the manifest, it is the one of `cargo run`.
 pub(super) fn in_package(project: &Project, package: &Path, main: &Path) -> Result<PathBuf> {
     let package = Package::read(project, package)?;
-    let (option, name) = target_of(&package.workspace, &package.manifest, main)?;
+    let (option, name) = target_of(&package.workspace, &package.manifest(), main)?;
     let mut build = package.cargo("build");
     build.args([option, name]);
     compile(build, name)
+}
+
+/// Compiles the same program, and returns the `cargo run` that starts it. Further arguments go to the program.
+pub(super) fn run_of(project: &Project, package: &Path, main: &Path) -> Result<Command> {
+    let package = Package::read(project, package)?;
+    let (option, name) = target_of(&package.workspace, &package.manifest(), main)?;
+    // Compiling comes first, because it must not count against the program's limits.
+    let mut build = package.cargo("build");
+    build.args([option, name]);
+    artifacts_of(build, name)?;
+    // The build has shown the warnings, and they are no part of the program's output.
+    let mut run = package.cargo("run");
+    run.args([option, name, "--quiet", "--config", "build.warnings='allow'", "--"]);
+    Ok(run)
 }
 
 /// Compiles the tests of an owner's package, and returns the command that runs them all.
@@ -34,7 +48,7 @@ pub(super) fn tests_of(project: &Project, package: &Path) -> Result<Command> {
     build.arg("--no-run");
     artifacts_of(build, "cargo test")?;
     let mut test = package.cargo("test");
-    // Cargo's lines say which file's tests follow, so no setting may silence them.
+    // The page shows a line for each test, so no setting may silence these.
     test.args(["--no-fail-fast", "--color=never"]).env("CARGO_TERM_QUIET", "false");
     Ok(test)
 }
@@ -42,15 +56,14 @@ pub(super) fn tests_of(project: &Project, package: &Path) -> Result<Command> {
 /// An owner's package.
 struct Package<'a> {
     project: &'a Project,
-    manifest: PathBuf,
+    folder: &'a Path,
     /// The answer of `cargo metadata`.
     workspace: Value,
 }
 
 impl<'a> Package<'a> {
-    fn read(project: &'a Project, folder: &Path) -> Result<Self> {
-        let manifest = folder.join("Cargo.toml");
-        let mut metadata = cargo_for(project, &manifest, "metadata");
+    fn read(project: &'a Project, folder: &'a Path) -> Result<Self> {
+        let mut metadata = cargo_in(folder, "metadata");
         let described =
             metadata.args(["--no-deps", "--format-version=1", "--color=never"]).output();
         let described = described.context("cannot start cargo")?;
@@ -60,31 +73,43 @@ impl<'a> Package<'a> {
             "Cargo cannot read the package:\n{}",
             beginning(complaint.lines())
         );
-        Ok(Self { project, manifest, workspace: serde_json::from_slice(&described.stdout)? })
+        Ok(Self { project, folder, workspace: serde_json::from_slice(&described.stdout)? })
+    }
+
+    fn manifest(&self) -> PathBuf {
+        self.folder.join("Cargo.toml")
     }
 
     /// Returns a command that builds outside the pages.
     fn cargo(&self, subcommand: &str) -> Command {
-        // Cargo would mix up two packages of one name in one folder.
-        let own_folder =
-            cache::hash(&[self.workspace["workspace_root"].as_str().unwrap_or_default()]);
-        let target = self.project.target().join(FOLDER).join(own_folder);
-        let mut cargo = cargo_for(self.project, &self.manifest, subcommand);
+        let target = self.target();
+        let mut cargo = cargo_in(self.folder, subcommand);
         cargo.arg("--target-dir").arg(&target).env("CARGO_BUILD_BUILD_DIR", &target);
         cargo
     }
+
+    /// Returns the build folder. Each workspace has its own, because Cargo would mix up two packages of one name.
+    fn target(&self) -> PathBuf {
+        let all = self.project.target().join(FOLDER);
+        let workspace = self.workspace["workspace_root"].as_str().unwrap_or_default();
+        // A build folder inside the notebook moves with it. One outside may serve several notebooks.
+        let name = if all.starts_with(self.project.root()) {
+            self.project.name_of(workspace.as_ref())
+        } else {
+            workspace.to_owned()
+        };
+        all.join(cache::hash(&[&name]))
+    }
 }
 
-fn cargo_for(project: &Project, manifest: &Path, subcommand: &str) -> Command {
-    if let Some(package) = manifest.parent().filter(|it| toolchain_file(it).is_some()) {
-        // Rustup reads the file only in its folder, and only if it has not chosen a toolchain for this process already.
-        let mut cargo = Command::new("cargo");
-        cargo.arg(subcommand).current_dir(package).env_remove("RUSTUP_TOOLCHAIN");
-        return cargo;
-    }
+fn cargo_in(package: &Path, subcommand: &str) -> Command {
     let mut cargo = shell::cargo();
-    // The configuration in the package's own folder would not reach a clone, because it is a dot-file.
-    cargo.arg(subcommand).arg("--manifest-path").arg(manifest).current_dir(project.root());
+    if toolchain_file(package).is_some() {
+        // Rustup reads the file only if it has not chosen a toolchain for this process already.
+        cargo = Command::new("cargo");
+        cargo.env_remove("RUSTUP_TOOLCHAIN");
+    }
+    cargo.arg(subcommand).current_dir(package);
     cargo
 }
 

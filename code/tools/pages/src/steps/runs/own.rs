@@ -24,6 +24,10 @@ use crate::index::exercises::{Needs, Program, Run, Target, Task};
 use crate::paths::with_slashes;
 use last_run::{Inputs, LastRun};
 
+/// Stands for the results of a package that has no tests, or whose tests have a harness of their own.
+const NO_TEST_LISTED: &str =
+    "<p class=\"quiet-note\"><code>cargo test</code> succeeds, and lists no test.</p>";
+
 /// A run of an owner's program on a page.
 #[derive(Debug)]
 pub(super) struct OwnRun<'a> {
@@ -52,11 +56,7 @@ pub fn command(project: &Project, program: &Program, task: Task) -> Result<Comma
             python.arg("-B").arg(file);
             python
         }
-        Program::Cargo { package, main } => {
-            let mut compiled = Command::new(cargo::in_package(project, package, main)?);
-            compiled.env("CARGO_MANIFEST_DIR", package);
-            compiled
-        }
+        Program::Cargo { package, main } => cargo::run_of(project, package, main)?,
     };
     command.current_dir(program.folder());
     Ok(command)
@@ -86,6 +86,9 @@ impl<'a> OwnRun<'a> {
             Task::Test => {
                 ensure!(output.has_passed, "{name} fails: {}", output.text);
                 let file = self.program.path().file_name().unwrap_or_default().to_string_lossy();
+                if output.text.is_empty() {
+                    return Ok(NO_TEST_LISTED.into());
+                }
                 Ok(output.below(&format!("The tests of <code>{}</code> pass:", escape(&file))))
             }
         }
@@ -170,7 +173,7 @@ impl<'a> OwnRun<'a> {
         let finished = limits::run(command.args(self.arguments), &setting)?;
         let was_stopped = finished.ended.was_stopped;
         let output = match self.task {
-            Task::Test => suite::output(finished, project, self.program.folder()),
+            Task::Test => suite::output(finished, project, self.program),
             _ => Output::of(&finished, project, self.program.folder()),
         };
         Ok((output, was_stopped))

@@ -1,6 +1,5 @@
 //! Runs the tests of a package or of a file of Python, and reads their results.
 
-use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Error, Result};
@@ -30,8 +29,14 @@ pub(super) fn command(project: &Project, program: &Program) -> Result<Command> {
     }
 }
 
-/// Returns a line for each test. A failure names the tests that have failed, or says that none ran.
-pub(super) fn output(mut finished: Finished, project: &Project, folder: &Path) -> Output {
+/// Returns a line for each test. A failure names the tests that have failed, or says that none ran in a file of Python.
+pub(super) fn output(mut finished: Finished, project: &Project, program: &Program) -> Output {
+    let folder = program.folder();
+    let is_python = matches!(program, Program::Python(_));
+    if !is_python {
+        // Cargo's exit status is the whole verdict: a test may expect a thread or a child to panic.
+        finished.uncaught = None;
+    }
     let said = std::mem::take(&mut finished.ended.said);
     let mut results: Vec<_> = said.lines().filter_map(result_in).collect();
     // Rust's tests end in any order.
@@ -41,10 +46,9 @@ pub(super) fn output(mut finished: Finished, project: &Project, folder: &Path) -
     };
     let failed = named("FAILED");
     if finished.ended.has_passed && finished.uncaught.is_none() {
-        let idle = idle_file(&said).map(|file| format!("no test ran in {file}"));
-        if let Some(text) = idle.or(named("ok").is_empty().then(|| "no test ran".into())) {
-            let advice = "a test is a function with `#[test]`, or in Python one whose name begins with `test`";
-            return Output { has_passed: false, text: format!("{text}: {advice}") };
+        if is_python && named("ok").is_empty() {
+            let text = "no test ran: a test is a function whose name begins with `test`";
+            return Output { has_passed: false, text: text.into() };
         }
         finished.ended.said =
             results.iter().map(|(name, result)| format!("test {name} ... {result}\n")).collect();
@@ -65,17 +69,4 @@ pub(super) fn output(mut finished: Finished, project: &Project, folder: &Path) -
 /// Returns the name and the result in a line such as `test a ... ok`.
 fn result_in(line: &str) -> Option<(&str, &str)> {
     line.strip_prefix("test ")?.rsplit_once(" ... ")
-}
-
-/// Returns the first file in a package's folder `tests` of which no test has passed.
-fn idle_file(said: &str) -> Option<&str> {
-    let mut file = None;
-    for line in said.lines().map(str::trim_start) {
-        if let Some(target) = line.strip_prefix("Running ").or(line.strip_prefix("Doc-tests ")) {
-            file = target.split(" (").next().filter(|path| Path::new(path).starts_with("tests"));
-        } else if line.starts_with("test result: ok. 0 passed") && file.is_some() {
-            return file;
-        }
-    }
-    None
 }

@@ -16,6 +16,9 @@ use crate::index::exercises::{Needs, Task, is_source};
 /// The size in bytes above which a file's date stands for its content.
 const LARGEST: u64 = 4 << 20;
 
+/// The files of Cargo's configuration, which it looks for in a package's folder and in each one above.
+const CARGO_CONFIGURATION: [&str; 2] = [".cargo/config.toml", ".cargo/config"];
+
 /// The state of each file that a program may read.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Inputs {
@@ -27,10 +30,15 @@ kept!(Inputs { files });
 impl Inputs {
     /// Reads the program's folder, and the files elsewhere that it `needs`. An edit of the run's page does not count.
     pub(super) fn read(project: &Project, run: &OwnRun<'_>, needs: &Needs) -> Self {
+        let above = run.program.folder().ancestors();
+        let above = above.take_while(|folder| folder.starts_with(project.root()));
+        let configuration =
+            above.flat_map(|folder| CARGO_CONFIGURATION.map(|file| folder.join(file)));
+        let needed = needs.files().cloned().chain(configuration);
         if run.task == Task::Grade {
             // Notes and the grader's reports do not count. The compiled grader for Python changes whenever either grader does.
             let grader = project.code().join("python").join(starters::MODULE);
-            return Self::of(needs.files().cloned().chain([grader]));
+            return Self::of(needed.chain([grader]));
         }
         let others = [project.root().join(run.page), project.target()];
         let counts = |entry: &DirEntry| {
@@ -42,7 +50,7 @@ impl Inputs {
         };
         let all = WalkDir::new(run.program.folder()).min_depth(1).follow_links(true);
         let in_folder = all.into_iter().filter_entry(counts).flatten().map(DirEntry::into_path);
-        Self::of(in_folder.chain(needs.files().cloned()))
+        Self::of(in_folder.chain(needed))
     }
 
     fn of(paths: impl Iterator<Item = PathBuf>) -> Self {

@@ -258,9 +258,42 @@ fn the_tests_of_a_package_run_with_its_page() {
     for words in [".", "--tests ."] {
         assert!(exercise.built(words).contains(">test ticks ... ok<"), "{words}");
     }
-    exercise.write("ex/tests/idle.rs", "fn forgotten() {}");
-    assert!(exercise.tested().concat().contains("no test ran in tests"));
+    exercise.write("ex/tests/common.rs", "pub fn helper() {}");
+    assert_eq!(exercise.tested(), [""; 0]);
     assert!(!exercise.0.project().src().join("ex/target").exists());
+}
+
+#[test]
+fn a_package_passes_without_tests_and_fails_with_a_false_doc_test() {
+    let exercise = Exercise(Fixture::new(&[(PAGE, "# A library\n")]));
+    exercise.write("ex/Cargo.toml", "[package]\nname = \"clock\"\nedition = \"2021\"\n");
+    exercise.write("ex/src/lib.rs", "");
+    assert_eq!(exercise.built("."), NO_TEST_LISTED);
+    exercise.write("ex/src/lib.rs", "/// ```\n/// panic!();\n/// ```\npub fn tick() {}");
+    let problems = exercise.tested().concat();
+    assert!(problems.contains("fails: test src/lib.rs - tick (line 1)"), "{problems}");
+}
+
+#[test]
+fn a_program_gets_cargo_s_configuration_and_is_not_compiled_again_after_a_move() {
+    let main = "fn main() { let unused = 1; print!(\"{} {:?}\", cfg!(lossy), std::env::var(\"NODES\")) }";
+    let exercise = Exercise(Fixture::new(&[
+        (PAGE, ""),
+        ("src/ex/Cargo.toml", "[package]\nname = \"flags\"\nedition = \"2021\"\n"),
+        ("src/ex/src/main.rs", main),
+        ("src/ex/.cargo/config.toml", "build.rustflags = ['--cfg', 'lossy']"),
+    ]));
+    for nodes in [3, 5] {
+        exercise.write(".cargo/config.toml", &format!("env.NODES = '{nodes}'"));
+        let shown = exercise.built(".");
+        assert!(shown.contains(&format!(">true Ok(&quot;{nodes}&quot;)<")), "{shown}");
+    }
+    let moved = Exercise(Fixture::new(&[]));
+    fs::remove_dir_all(moved.0.project().root()).unwrap();
+    fs::rename(exercise.0.project().root(), moved.0.project().root()).unwrap();
+    assert!(moved.built(".").contains(">true "));
+    let build_folders = fs::read_dir(moved.0.project().target().join("packages")).unwrap();
+    assert_eq!(build_folders.count(), 1);
 }
 
 #[test]
