@@ -1,10 +1,12 @@
 //! Expands mdBook's `{{#include …}}`, `{{#rustdoc_include …}}` and `{{#playground …}}` to the text that mdBook makes of
-//! them, and keeps the origin of each line.
+//! them, and keeps the origin of each line. Unlike in mdBook 0.5.4, a path may be quoted, and included lines stay in their list
+//! or quotation.
 //!
 //! It also reports the mistakes that mdBook accepts in silence: a missing anchor becomes an empty listing, and an
 //! unclosed one the rest of the file.
 
 mod directives;
+mod margin;
 mod mistyped;
 mod selection;
 #[cfg(test)]
@@ -74,7 +76,7 @@ impl Expanded {
         let text = &page.text;
         let lines: Vec<_> = (1..).zip(text.lines()).map(line).collect();
         let folder = page.path.parent().unwrap_or(Path::new(""));
-        writer.expand(&Source { lines: &lines, folder, place: None, depth: 0 });
+        writer.expand(&Source { lines: &lines, folder, place: None, depth: 0, margin: "" });
         for line in lines.iter().filter(|line| line.text.contains('{')) {
             if let Some(advice) = mistyped::advice(&line.text, text) {
                 writer.report(line.number, advice);
@@ -110,6 +112,8 @@ struct Source<'a> {
     /// The line of the page that includes them.
     place: Option<usize>,
     depth: usize,
+    /// The text that each of them gets in front, except the first.
+    margin: &'a str,
 }
 
 struct Writer<'a> {
@@ -140,7 +144,7 @@ impl Writer<'_> {
                 }
                 Directive::Title => "",
                 Directive::File { path, form } => {
-                    let is_read = self.include(path, &form, source, &source.lines[row]);
+                    let is_read = self.include(&path, &form, source, &source.lines[row]);
                     if is_read { "" } else { written }
                 }
             };
@@ -171,7 +175,7 @@ impl Writer<'_> {
                     *last = line(last.text.clone() + piece);
                 }
                 None => {
-                    self.expanded.lines.push(line(piece.to_owned()));
+                    self.expanded.lines.push(line([source.margin, piece].concat()));
                     self.expanded.places.push(source.place.unwrap_or(*number));
                 }
             }
@@ -216,7 +220,11 @@ impl Writer<'_> {
             None => {}
         }
         let folder = path.parent().unwrap_or(source.folder);
-        self.expand(&Source { lines: &lines, folder, place: Some(place), depth: source.depth + 1 });
+        let own_margin = self.expanded.lines.last().map_or_default(|line| margin::after(&line.text));
+        // The line begins with the margin of its source, but text after that may make a comment mark look like prose.
+        let margin = std::cmp::max_by_key(source.margin, &own_margin, |margin| margin.len());
+        let depth = source.depth + 1;
+        self.expand(&Source { lines: &lines, folder, place: Some(place), depth, margin });
         true
     }
 

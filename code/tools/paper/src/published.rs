@@ -208,6 +208,7 @@ mod tests {
             found.iter().filter_map(|it| it.what.split(' ').next()).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(found("{{#include b.md}} {{#include c.rs:x}}"), "a.html b.html c.rs");
+        assert_eq!(found(r#"{{#include "b.md"}} {{#include "c.rs":x}}"#), "a.html b.html c.rs");
         assert_eq!(found("\n> {{#include d.txt}}"), "a.html", "a line has left the callout");
         assert_eq!(found(""), "", "a solution may repeat a public line");
     }

@@ -13,7 +13,7 @@ pub(super) enum Directive<'a> {
     /// The title of the page, which leaves no text.
     Title,
     File {
-        path: &'a str,
+        path: String,
         form: Form<'a>,
     },
 }
@@ -54,14 +54,33 @@ fn directive<'a>(name: &str, arguments: &'a str) -> Option<Directive<'a>> {
     if name == "title" {
         return Some(Directive::Title);
     }
-    let mut words = arguments.split_whitespace();
-    let file = words.next()?;
-    let (path, part) = file.split_once(':').unwrap_or((file, ""));
-    let (path, form) = match name {
-        "include" => (path, Form::Plain(Selection::parse(part))),
-        "rustdoc_include" => (path, Form::Rustdoc(Selection::parse(part))),
-        "playground" | "playpen" => (file, Form::Playground(words.collect())),
+    let is_playground = ["playground", "playpen"].contains(&name);
+    let arguments = arguments.trim();
+    let (path, rest) = quoted(arguments).or_else(|| {
+        let is_end = |sign: char| sign.is_whitespace() || sign == ':' && !is_playground;
+        let (path, rest) = arguments.split_at(arguments.find(is_end).unwrap_or(arguments.len()));
+        (!arguments.is_empty()).then(|| (path.to_owned(), rest))
+    })?;
+    let part = rest.strip_prefix(':').and_then(|part| part.split(char::is_whitespace).next());
+    let selection = Selection::parse(part.unwrap_or_default());
+    let form = match name {
+        "include" => Form::Plain(selection),
+        "rustdoc_include" => Form::Rustdoc(selection),
+        _ if is_playground => Form::Playground(rest.split_whitespace().collect()),
         _ => return None,
     };
     Some(Directive::File { path, form })
+}
+
+/// Splits `"a path" rest`. Between the quotes, a backslash makes the next character a part of the path.
+fn quoted(text: &str) -> Option<(String, &str)> {
+    let mut signs = text.strip_prefix('"')?.chars();
+    let mut path = String::new();
+    loop {
+        match signs.next()? {
+            '"' => return Some((path, signs.as_str().trim_start())),
+            '\\' => path.push(signs.next()?),
+            sign => path.push(sign),
+        }
+    }
 }

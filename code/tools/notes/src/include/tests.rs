@@ -8,7 +8,8 @@ const CODE: &str = "use a;\n// ANCHOR: one\nfn one() {}\n// ANCHOR_END: one\n// 
     // ANCHOR: twice\n1\n// ANCHOR_END: twice\n// ANCHOR: twice\n2\n// ANCHOR_END: twice\n\
     // ANCHOR: empty\n// ANCHOR_END: empty\n";
 
-const FILES: [(&str, &str); 7] = [
+const FILES: [(&str, &str); 8] = [
+    ("src/my notes.txt", "one\n\ntwo\n"),
     ("src/again.rs", "// ANCHOR: a\n1\n// ANCHOR: a\n2\n// ANCHOR_END: a\n"),
     ("src/a.rs", CODE),
     ("src/windows.rs", "// ANCHOR: ü\r\n\tü();\r\n\r\n// ANCHOR_END: ü\r\nend"),
@@ -32,11 +33,39 @@ fn each_line_knows_its_file_and_its_place_in_the_page() {
     let expected = [
         ("top", "src/p.md", 1, 1),
         ("- <in", "src/sub/inner.txt", 1, 2),
-        ("ner> fn one() {}", "src/sub/inner.txt", 2, 2),
+        ("  ner> fn one() {}", "src/sub/inner.txt", 2, 2),
         ("end", "src/p.md", 3, 3),
     ];
     assert_eq!(found, expected);
     assert_eq!(page.problems, []);
+}
+
+#[test]
+fn included_lines_stay_in_their_list_or_quotation() {
+    for (before, margin) in [
+        ("   ", "   "),
+        ("> > ", "> > "),
+        ("> 10. - ", ">       "),
+        ("- See ", "  "),
+        ("  # ", "  # "),
+        ("-1 ", ""),
+    ] {
+        let page = expanded(&format!("{before}{{{{#include sub/outer.txt:1}}}}\nend\n"));
+        assert_eq!(page.text(), format!("{before}<in\n{margin}ner>\nend\n"));
+    }
+}
+
+#[test]
+fn a_path_may_be_quoted() {
+    for (directive, text) in [
+        (r#"include "my notes.txt""#, "one\n\ntwo\n"),
+        (r#"include "my\ notes.txt":3 "#, "two\n"),
+        (r#"rustdoc_include "my notes.txt":1:2"#, "one\n\n# two\n"),
+        (r#"playground "my notes.txt" editable"#, "```rust,editable\none\n\ntwo\n```\n\n"),
+    ] {
+        assert_eq!(expanded(&["{{#", directive, "}}"].concat()).text(), text);
+    }
+    assert_eq!(expanded(r#"{{#include "a.rs}}"#).problems.len(), 1);
 }
 
 #[test]
@@ -92,6 +121,12 @@ fn random_pages_expand_as_in_stock_mdbook() {
     for page in fixture.pages() {
         let built = fixture.project().root().join(page.name.replace("src/", "book/"));
         let theirs = fs::read_to_string(built).unwrap().replace("\r\n", "\n");
-        assert_eq!(Expanded::of(fixture.project(), &page).text(), theirs, "{:?}", page.text);
+        let ours = Expanded::of(fixture.project(), &page).text();
+        assert_eq!(without_margins(&ours), without_margins(&theirs), "{:?}", page.text);
     }
+}
+
+/// Removes the margins, which mdBook 0.5.4 does not repeat.
+fn without_margins(text: &str) -> Vec<&str> {
+    text.split('\n').map(|line| line.trim_start_matches([' ', '\t', '>'])).collect()
 }

@@ -336,10 +336,13 @@ fn an_include_that_runs_out_of_its_callout_is_refused() {
         Withheld::read(Fixture::new(&[("src/a.md", &page), ("src/b.txt", part)]).project())
     };
     let (text, code) = ("> {{#include b.txt}}", "> ```\n> {{#include b.txt}}\n> ```");
-    for (body, part) in [(text, "a\n\nb"), (text, "\nb"), (code, "a\nb")] {
-        assert!(read(body, part).unwrap_err().to_string().starts_with("src/a.md:1: "), "{part}");
+    let unmarked = "> Text\n{{#include b.txt}}";
+    for part in ["a\n\nb", "a\n# b"] {
+        let refusal = read(unmarked, part).unwrap_err().to_string();
+        assert!(refusal.starts_with("src/a.md:1: "), "{part}");
+        assert!(read(text, part).is_ok() && read(code, part).is_ok(), "{part}");
     }
-    assert!(read(text, "a\nb\n\n").is_ok() && read(code, "a").is_ok());
+    assert!(read(unmarked, "a\nb\n\n").is_ok());
 }
 
 #[test]

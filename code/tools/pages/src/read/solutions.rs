@@ -19,7 +19,7 @@ use super::titles::{looks_like_a_solution, mentions_a_solution, names_a_solution
 pub(crate) const UNCLOSED: &str = "this solution is never closed, so it cannot be hidden: end it, and each <details> in it, with </details>";
 pub(crate) const UNOPENED: &str = "this </details> closes nothing, so a solution may end too early to be hidden: remove it, or add its <details>";
 pub(crate) const UNMARKED: &str = "this looks like a solution, but would be published: write <details class=\"solution\"> or `> [!solution]-`, or `hint` in the place of `solution` to keep it";
-const SPILLED: &str = "this solution ends in the middle of a file that it includes, so the rest would be published: write it as <details class=\"solution\">, outside any quotation";
+const SPILLED: &str = "this solution ends in the middle of a file that it includes, so the rest would be published: put a `>` before the include, or write the solution as <details class=\"solution\">";
 const SPLIT: &str = "this solution begins in an included file and goes on after it, so the search and the cards would quote it: begin it in the page";
 const UNFOLDED: &str = "this looks like a solution, but is in no fold, so it cannot be hidden: put it into `> [!solution]-` or <details class=\"solution\">, or into `> [!hint]-` to publish it";
 const GUESSED: &str = "this callout is hidden because of its title: make it a `[!solution]` if that is right, or a `[!hint]` to publish it";
@@ -166,7 +166,7 @@ fn folds_of(page: &Document) -> Result<Vec<Range<usize>>, Problem> {
     Ok(solutions)
 }
 
-/// Refuses a solution that has only a part of an include. In a callout, only the first included line follows a `>`.
+/// Refuses a solution that has only a part of an include. In a callout, an include without a `>` gives none to its lines.
 fn check_includes(page: &Document, fold: &Range<usize>) -> Result<(), Problem> {
     let (first, last) = (page.origin(fold.start), page.origin(fold.end));
     if first.file != page.name() && first.line_of_page != last.line_of_page {

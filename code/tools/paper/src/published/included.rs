@@ -125,7 +125,10 @@ fn includes(source: &Path, text: &str, depth: usize) -> Vec<(PathBuf, Form, Stri
         let [form, target, ..] = directive.split_whitespace().collect::<Vec<_>>()[..] else {
             continue;
         };
-        let (file, part) = target.split_once(':').unwrap_or((target, ""));
+        let (file, part) = match directive.split('"').collect::<Vec<_>>()[..] {
+            [_, quoted, rest] => (quoted, rest.trim().trim_start_matches(':')),
+            _ => target.split_once(':').unwrap_or((target, "")),
+        };
         let file = clean(&source.with_file_name(file));
         if let Ok(whole) = shell::read_text(&file)
             && depth < DEEPEST
