@@ -6,6 +6,7 @@
 //! unclosed one the rest of the file.
 
 mod directives;
+mod hashes;
 mod margin;
 mod mistyped;
 mod selection;
@@ -13,7 +14,7 @@ mod selection;
 mod tests;
 mod verdict;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use front::project::{Project, clean};
@@ -21,6 +22,7 @@ use front::project::{Project, clean};
 use crate::page::Page;
 use crate::problem::Problem;
 use directives::{Directive, directives};
+pub use hashes::with_literal_hashes;
 use selection::{Selection, Wanted};
 pub use verdict::Verdict;
 
@@ -59,6 +61,8 @@ pub struct Expanded {
     pub problems: Vec<Problem>,
     /// Those of the problems in spite of which the page gets some lines.
     harmless: Vec<Problem>,
+    /// The text of each line of an included file that only looks like a hidden line, by its file and number.
+    literal_hashes: BTreeMap<(String, usize), String>,
 }
 
 impl Expanded {
@@ -206,6 +210,11 @@ impl Writer<'_> {
             let what = format!("{name}: includes are nested more than {DEEPEST} deep");
             self.report(place, what + "; does a file include itself?");
             return true;
+        }
+        if path.extension().is_some_and(|ending| ending == "rs") {
+            for (number, line) in hashes::literal_in(&text) {
+                self.expanded.literal_hashes.insert((file.clone(), number), line.to_owned());
+            }
         }
         let (lines, mistake) = form.lines(&text, &file, at);
         match mistake {

@@ -9,7 +9,7 @@ use walkdir::WalkDir;
 
 use crate::dialects::visible;
 use crate::document::Document;
-use crate::include::Expanded;
+use crate::include::{Expanded, with_literal_hashes};
 use crate::marks::Marks;
 
 /// A page, read from disk.
@@ -65,6 +65,8 @@ impl Page {
             text.pop();
         }
         let page = Document::with_includes(&self.name, text, includes);
+        // mdBook hides no line in a block of another language, and would show the second `#` there.
+        let page = with_literal_hashes(&page, |fence| fence.language() == "rust");
         // The decision on what is public reports a damaged record.
         match Marks::read(project) {
             Ok(marks) => marks.applied(&page),

@@ -2,7 +2,7 @@
 
 use notes::document::{Document, Edits, Fence};
 
-use crate::program::{has_main, unhidden, without_main, without_statements};
+use crate::program::{escaped, has_main, unhidden, without_main, without_statements};
 
 /// The word after the fence of such a block.
 const WORD: &str = "continue";
@@ -40,7 +40,8 @@ fn prepend(page: &Document, fence: &Fence, code: &str, edits: &mut Edits) {
     // The bullet of a list stands only before the opening fence.
     let margin = page.margin(fence.bytes.start).replace(|c| !matches!(c, '>' | '\t'), " ");
     // mdBook's editor cannot hide a line.
-    let hiding = if fence.says("editable") { "" } else { "# " };
+    let (hiding, code) =
+        if fence.says("editable") { ("", escaped(code)) } else { ("# ", code.to_owned()) };
     let lines: String = code.lines().map(|line| format!("{margin}{hiding}{line}\n")).collect();
     // Replacing the line break leaves room for the words that others add after the fence.
     let line_break = fence.bytes.start + length;

@@ -16,6 +16,15 @@ pub(crate) fn unhidden(code: &str) -> String {
     code.lines().flat_map(|text| [line(text), "\n".to_owned()]).collect()
 }
 
+/// Returns the snippet that is compiled as exactly this code, and hides none of it.
+pub(crate) fn escaped(code: &str) -> String {
+    let line = |line: &str| {
+        let is_kept = unhidden(line).strip_suffix('\n') == Some(line);
+        if is_kept { line.to_owned() } else { line.replacen('#', "##", 1) }
+    };
+    code.lines().flat_map(|text| [line(text), "\n".to_owned()]).collect()
+}
+
 /// Returns the edition of a block with these words after its fence.
 pub(crate) fn edition(info: &str) -> &str {
     info.split([',', ' ', '\t']).find_map(|word| word.strip_prefix("edition")).unwrap_or("2024")

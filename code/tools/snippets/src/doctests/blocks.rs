@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use front::course::is_of_the_course;
 use notes::document::Document;
+use notes::include::with_literal_hashes;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use crate::bundle::tokens::tokens_of_piece;
 use crate::continued;
 use crate::passes::{Key, Passes, Test};
-use crate::program::{count_tests, unhidden, without_statements};
+use crate::program::{count_tests, escaped, unhidden, without_statements};
 
 /// A piece of Rust on a page, with the includes in their places.
 #[derive(Clone, Debug)]
@@ -63,7 +64,7 @@ impl Snippet {
 
     /// Returns a block with which rustdoc runs its `#[test]` functions, if it has any.
     pub fn block_of_tests(&self) -> Option<String> {
-        let code = without_statements(&unhidden(&self.code));
+        let code = escaped(&without_statements(&unhidden(&self.code)));
         let is_wanted = count_tests(&code) > 0 && self.is_meant_to_pass();
         is_wanted.then(|| {
             Self { info: format!("{},test_harness", self.info), code, ..self.clone() }.block()
@@ -78,6 +79,8 @@ impl Snippet {
 
 /// Returns the blocks of a page that may have to be compiled.
 pub fn snippets_of(page: &Document) -> Vec<Snippet> {
+    // rustdoc also hides lines in a block that does not say `rust`. The page has dealt with those that do.
+    let page = &with_literal_hashes(page, |fence| fence.language() != "rust");
     let (page, mut snippets) = (page.edited(&continued::edits(page)), Vec::new());
     for (index, (event, bytes)) in page.events().iter().enumerate() {
         let Event::Start(Tag::CodeBlock(kind)) = event else { continue };

@@ -260,3 +260,29 @@ fn code_for_an_older_rand_is_told_the_notebook_s_version() {
     let manifest = shell::read_text(Project::find().unwrap().code().join("Cargo.toml")).unwrap();
     assert!(manifest.contains("rand = { version = \"0.10."), "update NEWER_RAND");
 }
+
+#[test]
+fn an_included_file_keeps_the_hashes_in_its_strings_and_may_still_hide_code() {
+    let whole = "const TEXT: &str = r\"\n# one\n  ## two\n#\n\";\n/*\n# a comment\n*/\n";
+    let check = r#"assert_eq!(TEXT, "\n# one\n  ## two\n#\n");"#;
+    let blocks = [
+        "> ```rust\n> {{#include whole.rs}}\n> CHECK\n> ```",
+        "```rust,continue,editable\nCHECK\n```",
+        "```rust\n{{#rustdoc_include whole.rs:3}}\nCHECK\n```",
+        "```rust\n# {{#include whole.rs}}\nCHECK\n```",
+        "```\n{{#include whole.rs}}\nCHECK\n```",
+        "```rust\n{{#include hiding.rs}}\n```",
+    ];
+    let hiding = "# let text = \"\n## one\";\nassert_eq!(text, \"\\n# one\");\n";
+    let fixture = Fixture::new(&[
+        ("src/p.md", &blocks.join("\n\n").replace("CHECK", check)),
+        ("src/whole.rs", whole),
+        ("src/hiding.rs", hiding),
+    ]);
+    let outcome = tested(&fixture);
+    assert_eq!((outcome.passed, outcome.problems), (blocks.len(), vec![]));
+    let page = fixture.pages()[0].with_includes(fixture.project());
+    let sent = crate::run_buttons::programs(fixture.project(), &page);
+    assert!(sent[..4].iter().all(|program| program.code.starts_with(whole)));
+    assert!(page.fences()[4].code.starts_with(whole), "mdBook shows this block as it is");
+}
