@@ -14,6 +14,7 @@ use std::rc::Rc;
 use anyhow::Result;
 use notes::dialects::{visible, without_html_comments};
 use notes::document::{Document, Edits};
+use notes::include::Verdict;
 use notes::page::Page;
 use notes::problem::Problem;
 use similar::{Algorithm, DiffTag};
@@ -32,6 +33,8 @@ pub(crate) struct Reading {
     pub(crate) published: Document,
     /// The same without its includes, for whatever quotes the page.
     pub(crate) prose: Document,
+    /// The includes by which readers lose a listing.
+    pub(crate) broken_includes: Vec<Problem>,
 }
 
 /// A page that has been read, and all that it was read from.
@@ -73,7 +76,8 @@ impl<'a> Reader<'a> {
         } else {
             self.published(&file.document())?.0
         };
-        Ok(Reading { whole, hidden, published, prose })
+        let broken_includes = whole.includes().map_or_default(|all| Verdict::of(&file, all).failures);
+        Ok(Reading { whole, hidden, published, prose, broken_includes })
     }
 
     fn published(&self, page: &Document) -> Result<(Document, Option<Solutions>)> {

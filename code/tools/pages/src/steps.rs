@@ -56,10 +56,11 @@ struct Prepared {
     warnings: Vec<Problem>,
     files: Vec<(String, String)>,
     used: Used,
-    has_failed_run: bool,
+    /// The kinds of directive that have failed on it, such as `a {{#run}}`.
+    failed: Vec<String>,
 }
 
-kept!(Prepared { json, warnings, files, used, has_failed_run });
+kept!(Prepared { json, warnings, files, used, failed });
 
 /// The files that some finished pages need.
 #[derive(Default)]
@@ -68,8 +69,8 @@ pub(crate) struct Needed {
     pub(crate) made: Files,
     /// Those that are below `src/`.
     pub(crate) used: Used,
-    /// The pages that show an error in the place of a `{{#run}}`.
-    pub(crate) failed_runs: Vec<String>,
+    /// The runs and includes for which the pages show an error: `a {{#run}} of src/a.md`.
+    pub(crate) failures: Vec<String>,
 }
 
 /// Adds the compiled graders that the pages load to their files.
@@ -197,7 +198,7 @@ impl<'a> Steps<'a> {
             .get(&format!("page {path}"), &arguments, || self.prepare(path, content, top))?;
         needed.made.extend(page.files.into_iter().map(|(name, text)| (name, text.into_bytes())));
         needed.used.add(page.used);
-        needed.failed_runs.extend(page.has_failed_run.then(|| format!("src/{path}")));
+        needed.failures.extend(page.failed.iter().map(|kind| format!("{kind} of src/{path}")));
         let of_outline = self.outline.pages.get(path).into_iter().flat_map(|facts| &facts.warnings);
         Ok((page.json, of_outline.cloned().chain(page.warnings).collect()))
     }
@@ -205,6 +206,8 @@ impl<'a> Steps<'a> {
     fn prepare(&self, path: &str, content: Option<&str>, top: &Top<'_>) -> Result<Prepared> {
         let (page, mut warnings) = self.outline.reader.shown(path, content)?;
         let (page, mut all) = (with_seed(&page, self.seed), Edits::default());
+        let broken_includes = self.broken_includes(path)?;
+        all.add(top::errors(&broken_includes));
         for edits in self.edits(&page, top)? {
             all.add(edits);
         }
@@ -223,9 +226,19 @@ impl<'a> Steps<'a> {
         }
         let (used, lacking) = uses::of_finished(&self.outline.reader, &page, &finished)?;
         warnings.extend(lacking);
-        let (json, has_failed_run) =
-            (json!(finished.text()).to_string(), finished.text().contains(runs::FAILED_RUN));
-        Ok(Prepared { json, warnings, files: all.files, used, has_failed_run })
+        let mut failed = Vec::new();
+        failed.extend(finished.text().contains(runs::FAILED_RUN).then(|| "a {{#run}}".into()));
+        failed.extend((!broken_includes.is_empty()).then(|| "an include".into()));
+        let json = json!(finished.text()).to_string();
+        Ok(Prepared { json, warnings, files: all.files, used, failed })
+    }
+
+    fn broken_includes(&self, path: &str) -> Result<Vec<Problem>> {
+        // A page that another preprocessor has added has no file.
+        if !self.outline.pages.contains_key(path) {
+            return Ok(Vec::new());
+        }
+        Ok(self.outline.reader.page(path)?.broken_includes.clone())
     }
 
     /// Translates the author's dialect in a text that a step has made.
@@ -265,7 +278,27 @@ fn without_tests(page: &Document) -> Edits {
 
 #[cfg(test)]
 mod tests {
+    use notes::fixture::Fixture;
+
     use super::*;
+
+    #[test]
+    fn a_missing_file_or_anchor_is_a_failure_that_the_page_shows() {
+        for (text, error) in [
+            ("{{#include gone.rs}}", Some("cannot include")),
+            ("```rust,ignore\n{{#include a.rs:gone}}\n```", Some("there is no anchor")),
+            ("{{#include a.rs}} <!-- {{#include gone.rs}} -->", None),
+        ] {
+            let fixture = Fixture::new(&[("src/a.md", text), ("src/a.rs", "code")]);
+            let outline = Outline::read(fixture.project(), true).unwrap();
+            let (zoo, withheld) = (Zoo::default(), Withheld::default());
+            let mut needed = Needed::default();
+            let steps = Steps::new(&outline, &zoo, &withheld, 1, None);
+            let (page, _) = steps.page("a.md", None, &Top::default(), &mut needed).unwrap();
+            assert_eq!(needed.failures, error.map(|_| "an include of src/a.md").as_slice());
+            assert!(error.is_none_or(|error| page.contains(error)), "{page}");
+        }
+    }
 
     #[test]
     fn readers_see_the_seed_and_nothing_of_a_test() {

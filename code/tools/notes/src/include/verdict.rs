@@ -1,4 +1,4 @@
-//! Decides which mistakes in the includes of a page fail its test.
+//! Decides which mistakes in the includes of a page fail its test and stop a build.
 
 use std::ops::Range;
 
@@ -14,7 +14,7 @@ use crate::problem::Problem;
 /// The mistakes in the includes of a page.
 #[derive(Default)]
 pub struct Verdict {
-    /// Those that fail its test.
+    /// Those that fail its test and stop a build.
     pub failures: Vec<Problem>,
     /// The others.
     pub warnings: Vec<Problem>,

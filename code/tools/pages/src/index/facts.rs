@@ -58,7 +58,7 @@ kept!(Facts {
 impl Facts {
     /// Reads the facts of the page with this path below `src/`.
     pub(super) fn read(reader: &Reader<'_>, path: &str) -> Result<Self> {
-        let Reading { whole, hidden, published, prose } = &*reader.page(path)?;
+        let Reading { whole, hidden, published, prose, .. } = &*reader.page(path)?;
         let (questions, mut warnings) = OnPage::read(published);
         let mut withheld = Withheld::default();
         if let Some(solutions) = hidden {

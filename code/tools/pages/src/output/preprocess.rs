@@ -182,8 +182,8 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     }
     dead_links::warn(&warnings, &project.target())?;
 
-    let Needed { mut made, used, failed_runs } = needed;
-    refusals::check_runs(config, &failed_runs)?;
+    let Needed { mut made, used, failures } = needed;
+    refusals::check_failures(config, &failures)?;
     let copies = if keys[ONLY].is_null() {
         made.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
         let search = &config["output"]["html"]["search"];

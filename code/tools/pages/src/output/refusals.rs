@@ -39,12 +39,14 @@ pub(super) fn check_hiding(config: &Value, withheld: &Withheld) -> Result<()> {
     Problem::refuse(&withheld.exposed())
 }
 
-/// Stops a build if these pages have a failed `{{#run}}`. A server goes on, because the code is still being written.
-pub(super) fn check_runs(config: &Value, failed: &[String]) -> Result<()> {
-    if failed.is_empty() || has_server(config) {
+/// Stops a build if any runs or includes have failed. A server goes on, because the code is still being written.
+pub(super) fn check_failures(config: &Value, failures: &[String]) -> Result<()> {
+    if failures.is_empty() || has_server(config) {
         return Ok(());
     }
-    bail!("a {{{{#run}}}} of {} has failed, as a warning above explains", failed.join(" and "))
+    let lines: Vec<_> =
+        failures.iter().map(|what| format!("{what} has failed, as a warning above explains")).collect();
+    bail!(lines.join("\nerror: "))
 }
 
 /// Stops at a private page that another preprocessor has added.

@@ -19,10 +19,7 @@ pub(crate) struct Top<'a> {
 }
 
 pub(super) fn edits(page: &Document, top: &Top<'_>) -> Edits {
-    let mut edits = Edits::default();
-    for doubt in top.doubts {
-        edits.insert(0, notice("Error.", &doubt.to_string()));
-    }
+    let mut edits = errors(top.doubts);
     if let Some(reason) = top.privacy {
         let text = if reason == Reason::HeldBack {
             "An import has held this page back. To publish it, remove any mark of privacy, list it in SUMMARY.md, and import again.".into()
@@ -37,6 +34,15 @@ pub(super) fn edits(page: &Document, top: &Top<'_>) -> Edits {
             0,
             format!("# {} {{#page-title}}\n\n", literal(&top.title).replace(" #", " &#35;")),
         );
+    }
+    edits
+}
+
+/// Shows mistakes that stop a build. Only a server gets as far as rendering them.
+pub(super) fn errors(problems: &[Problem]) -> Edits {
+    let mut edits = Edits::default();
+    for problem in problems {
+        edits.insert(0, notice("Error.", &problem.to_string()));
     }
     edits
 }
