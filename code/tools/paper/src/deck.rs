@@ -106,6 +106,7 @@ fn notes(
 ) -> Result<(Vec<Note>, Media)> {
     let (mut notes, mut all) = (Vec::new(), Media::new());
     let outline = Outline::kept(project, !settings.hides_solutions)?;
+    cards::refuse_clashes(&outline)?;
     let mut commits = Commits::of(project.src());
     for (mut card, (page, lines)) in cards::of(&outline)?.into_iter().zip(cards::sources(&outline))
     {

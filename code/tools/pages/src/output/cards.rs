@@ -100,6 +100,11 @@ pub fn of(outline: &Outline<'_>) -> Result<Vec<Card>> {
     Ok(cards)
 }
 
+/// Fails if two cards of an outline have one name.
+pub fn refuse_clashes(outline: &Outline<'_>) -> Result<()> {
+    Problem::refuse(&names::clashes(outline.cache().project(), &outline.questions().all)?)
+}
+
 /// Returns where each card of [`of`] is written: the page below `src/`, and the lines of its file.
 pub fn sources(outline: &Outline<'_>) -> Vec<(String, RangeInclusive<usize>)> {
     let source = |it: &Question<'_>| (it.from.to_owned(), it.lines.0..=it.lines.1);

@@ -6,12 +6,13 @@ use notes::document::Document;
 use notes::problem::Problem;
 use serde_json::Value;
 
-use super::preprocess::{PREVIEW, has_server};
+use super::cards;
+use super::preprocess::{ONLY, PREVIEW, has_server};
 use crate::index::outline::Outline;
 use crate::index::public::{Names, Publication, doubts, reason_for_page};
 use crate::index::withheld::Withheld;
 
-/// Stops a build that might publish something private. `config` is book.toml as mdBook sends it.
+/// Stops a build that might publish something private, or two cards with one name. `config` is book.toml as mdBook sends it.
 pub(super) fn check_all(
     config: &Value,
     publication: &Publication,
@@ -23,6 +24,13 @@ pub(super) fn check_all(
         // Only the owner sees a preview, so it goes on, and shows each doubt in its page.
         Err(doubts) if keys[PREVIEW] == true => eprintln!("error: {doubts}"),
         verdict => verdict?,
+    }
+    // A partial build makes no cards.
+    if keys[ONLY].is_null() {
+        match cards::refuse_clashes(outline) {
+            Err(clashes) if has_server(config) => eprintln!("error: {clashes:#}"),
+            verdict => verdict?,
+        }
     }
     check_outputs(config)?;
     if outline.reader.shows_solutions { Ok(()) } else { check_hiding(config, withheld) }

@@ -4,14 +4,17 @@
 //! SUMMARY.md. `cargo book bless` stores the names with their questions, after which an edited question keeps its name
 //! too. An owner's names have a file of their own, which also says where a question has moved (`"page"`), and may name the
 //! heading that explains it (`"see"`).
+//!
+//! Where two questions lay claim to one name, only their order decides, so a build refuses them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::fs;
 
 use anyhow::{Context as _, Result};
 use front::course::section_of_lesson;
 use front::project::Project;
+use notes::problem::Problem;
 use serde_json::{Value, json};
 use stamp::sha256;
 
@@ -66,6 +69,9 @@ impl Name {
 /// A question to be named: its page below `src/`, its text, and the `id` of its `<details>`.
 type Asked<'a> = (&'a str, &'a str, Option<&'a str>);
 
+/// Two questions that lay claim to one name, by their places in the list. The first has got it.
+type Clash = (usize, usize);
+
 /// Returns whether the card with this name comes with the notebook.
 pub fn is_of_the_course(id: &str) -> bool {
     !id.starts_with(OWN)
@@ -92,6 +98,7 @@ pub fn compare_own(project: &Project) -> Result<(&'static str, String)> {
 fn current(project: &Project) -> Result<(Vec<Name>, bool)> {
     let outline = Outline::read(project, true)?;
     let questions = outline.questions().all;
+    Problem::refuse(&clashes(project, &questions)?)?;
     let (mut names, mut is_outdated) = (of(project, &questions)?, false);
     for (name, question) in names.iter_mut().zip(&questions) {
         is_outdated |= is_of_the_course(&name.id) && name.question() != question.question;
@@ -117,8 +124,38 @@ fn text_of(names: &[Name]) -> String {
 
 /// Returns the name of each question.
 pub(super) fn of(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Name>> {
-    let asked = questions.iter().map(|it| (it.page, it.question, it.anchor));
-    Ok(names(&read(project)?, &asked.collect::<Vec<_>>()))
+    Ok(names(&read(project)?, &asked(questions)).0)
+}
+
+fn asked<'a>(questions: &[Question<'a>]) -> Vec<Asked<'a>> {
+    questions.iter().map(|question| (question.page, question.question, question.anchor)).collect()
+}
+
+/// Returns a problem for each question that lays claim to the name of another.
+pub(super) fn clashes(project: &Project, questions: &[Question<'_>]) -> Result<Vec<Problem>> {
+    let (names, clashes) = names(&read(project)?, &asked(questions));
+    // As the `id` of its question, the end of a name keeps that name.
+    let id_for = |index: usize| {
+        let name = names[index].local_id();
+        name.strip_prefix(&prefix(questions[index].page)).map(str::to_owned)
+    };
+    let mut problems = Vec::new();
+    for (first, second) in clashes {
+        let remedy = match (id_for(first), id_for(second)) {
+            (Some(there), Some(here)) => format!(
+                "give the <details> here id=\"{here}\", and the one there id=\"{there}\""
+            ),
+            _ => "reword one of the questions".into(),
+        };
+        let Question { from, lines, .. } = &questions[first];
+        let what = format!(
+            "this card and the one at src/{from}:{} are both named {}, so readers' progress could pass from one to the other: {remedy}",
+            lines.0, names[first].id
+        );
+        let Question { from, lines, .. } = &questions[second];
+        problems.push(Problem::at(&format!("src/{from}"), lines.0, what));
+    }
+    Ok(problems)
 }
 
 /// Reads both files. If both have a name, the owner's entry counts.
@@ -146,31 +183,60 @@ fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
 }
 
 /// Names the questions. A question gets the stored name of its `id`, or else of the same text on its page, or else of the
-/// same text anywhere, or else of a similar text on its page, or else a new name.
-fn names(known: &[Name], questions: &[Asked<'_>]) -> Vec<Name> {
-    let rules: [fn(&Name, &Asked<'_>) -> bool; 4] = [
-        |name, asked| asked.2.is_some() && name.local_id() == new_id(asked),
+/// same text anywhere, or else of a similar text on its page, or else a new name. The loser of a clash gets a name too,
+/// with which a server goes on.
+fn names(known: &[Name], questions: &[Asked<'_>]) -> (Vec<Name>, Vec<Clash>) {
+    let rules: [fn(&Name, &Asked<'_>) -> bool; 5] = [
+        |name, asked| name.question() == asked.1 && has_id_of(name, asked),
+        has_id_of,
         |name, (page, text, _)| name.question() == *text && name.is_of(page),
         |name, (_, text, _)| name.question() == *text,
         |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
     ];
     let mut free: Vec<&Name> = known.iter().collect();
     let mut old: Vec<Option<&Name>> = vec![None; questions.len()];
-    for fits in rules {
-        for (name, asked) in old.iter_mut().zip(questions).filter(|(name, _)| name.is_none()) {
-            *name = free.iter().position(|name| fits(name, asked)).map(|at| free.remove(at));
+    // The winner of each clash, by its loser.
+    let mut winners = BTreeMap::new();
+    for (number, fits) in (1..).zip(rules) {
+        // A text that is only similar is no claim: a new question may well resemble a reworded one.
+        let is_claim = number < rules.len();
+        for (index, asked) in questions.iter().enumerate() {
+            if old[index].is_some() {
+                continue;
+            }
+            let Some(at) = free.iter().position(|name| fits(name, asked)) else { continue };
+            let name = free.remove(at);
+            old[index] = Some(name);
+            for (rival, asked) in questions.iter().enumerate().skip(index + 1) {
+                if is_claim && old[rival].is_none() && fits(name, asked) {
+                    winners.entry(rival).or_insert(index);
+                }
+            }
         }
     }
-    let mut used: BTreeSet<String> = old.iter().flatten().map(|name| name.id.clone()).collect();
-    let name = |(old, asked): (Option<&Name>, &Asked<'_>)| {
-        old.cloned().unwrap_or_else(|| {
-            let id = new_id(asked);
-            let mut ids = std::iter::once(id.clone()).chain((2..).map(|n| format!("{id}-{n}")));
-            let id = ids.find(|id| used.insert(id.clone())).unwrap_or_default();
-            Name { id, entry: json!({ "question": asked.1 }) }
-        })
-    };
-    old.into_iter().zip(questions).map(name).collect()
+    let mut holders: BTreeMap<String, usize> = BTreeMap::new();
+    holders.extend(old.iter().zip(0..).filter_map(|(name, index)| Some(((*name)?.id.clone(), index))));
+    let mut names = Vec::new();
+    for (index, asked) in questions.iter().enumerate() {
+        if let Some(name) = old[index] {
+            names.push(name.clone());
+            continue;
+        }
+        let wanted = new_id(asked);
+        let mut id = wanted.clone();
+        for number in 2.. {
+            let Some(holder) = holders.get(&id) else { break };
+            winners.entry(index).or_insert(*holder);
+            id = format!("{wanted}-{number}");
+        }
+        holders.insert(id.clone(), index);
+        names.push(Name { id, entry: json!({ "question": asked.1 }) });
+    }
+    (names, winners.into_iter().map(|(loser, winner)| (winner, loser)).collect())
+}
+
+fn has_id_of(name: &Name, asked: &Asked<'_>) -> bool {
+    asked.2.is_some() && name.local_id() == new_id(asked)
 }
 
 fn are_alike(a: &str, b: &str) -> bool {
@@ -216,7 +282,7 @@ mod tests {
             entry: json!({ "question": question, "see": "there" }),
         };
         let known = [name("4.1-event-a", OLD), name("4.1-other", "May a clock go backwards?")];
-        names(&known, &questions.iter().map(|&(page, text)| (page, text, None)).collect::<Vec<_>>())
+        names(&known, &questions.iter().map(|&(page, text)| (page, text, None)).collect::<Vec<_>>()).0
     }
 
     fn ids(questions: &[(&str, &str)]) -> Vec<String> {
@@ -267,9 +333,49 @@ mod tests {
             ["What is the difference between a and b?", "What is the difference between c and d?"];
         let alone = [ids(&[("mine.md", a)]), ids(&[("mine.md", b)])].concat();
         assert_eq!(ids(&[("x/mine.md", b), ("x/mine.md", a)]), [&*alone[1], &alone[0]]);
-        let twice = ids(&[("mine.md", "Why?"), ("mine.md", "Why?")]);
-        assert_eq!(twice[1], format!("{}-2", twice[0]));
-        assert_eq!(names(&[], &[("mine.md", a, Some("fixed"))])[0].id, "own/mine/fixed");
+        assert_eq!(names(&[], &[("mine.md", a, Some("fixed"))]).0[0].id, "own/mine/fixed");
+    }
+
+    /// Returns the names and the refusal for two files of one name, each with the attributes and the text of a question.
+    fn in_two_readmes(cards: [(&str, &str); 2], record: &str) -> (Vec<String>, String) {
+        let [a, b] = cards.map(|(attributes, text)| {
+            format!("<details class=\"check\" {attributes}><summary>{text}</summary>So.</details>\n")
+        });
+        let fixture =
+            Fixture::new(&[("src/a/README.md", &a), ("src/b/README.md", &b), (OWN_FILE, record)]);
+        let cards = crate::output::cards::all(fixture.project(), true).unwrap();
+        let refusal = compare_own(fixture.project()).err().map_or_default(|error| error.to_string());
+        (cards.into_iter().map(|card| card.id).collect(), refusal)
+    }
+
+    #[test]
+    fn two_cards_with_one_name_are_refused_with_the_ids_that_keep_their_names() {
+        let why = new_id(&("README.md", "Why?", None));
+        let entry = json!({ "question": "Why?" });
+        let one = json!({ &why: entry }).to_string();
+        let both = json!({ &why: entry, format!("{why}-2"): entry }).to_string();
+        let other = json!({ "own/README/q": entry }).to_string();
+        for (cards, record) in [
+            ([("id=q", "Why?"), ("id=q", "When?")], ""),
+            ([("id=q", "When?"), ("id=q", "Why?")], &*other),
+            ([("", "Why?"), ("", "why")], ""),
+            ([("", "Why?"); 2], &one),
+            ([("", "Why?"); 2], &both),
+        ] {
+            let (names, refusal) = in_two_readmes(cards, record);
+            assert!(["src/a/README.md:1", "src/b/README.md:1"].iter().all(|at| refusal.contains(at)));
+            let ids = [0, 1].map(|index| format!("id=\"{}\"", &names[index]["own/README/".len()..]));
+            assert!(ids.iter().all(|id| refusal.contains(id)), "{refusal}");
+            let mended = [0, 1].map(|index| (&*ids[index], cards[index].1));
+            assert_eq!(in_two_readmes(mended, record), (names, String::new()));
+        }
+    }
+
+    #[test]
+    fn cards_with_one_id_keep_their_recorded_names_in_either_order() {
+        let record = r#"{"own/README/q": {"question": "Why?"}, "own/README/q-2": {"question": "When?"}}"#;
+        let found = in_two_readmes([("id=q", "When?"), ("id=q", "Why?")], record);
+        assert_eq!(found, (vec!["own/README/q-2".into(), "own/README/q".into()], String::new()));
     }
 
     #[test]
