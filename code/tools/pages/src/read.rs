@@ -76,7 +76,8 @@ impl<'a> Reader<'a> {
         } else {
             self.published(&file.document())?.0
         };
-        let broken_includes = whole.includes().map_or_default(|all| Verdict::of(&file, all).failures);
+        let broken_includes =
+            whole.includes().map_or_default(|all| Verdict::of(&file, all).failures);
         Ok(Reading { whole, hidden, published, prose, broken_includes })
     }
 

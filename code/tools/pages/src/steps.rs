@@ -284,14 +284,15 @@ mod tests {
 
     #[test]
     fn a_missing_file_or_anchor_is_a_failure_that_the_page_shows() {
+        let zoo = Zoo::read(&Project::find().unwrap()).unwrap();
+        let withheld = Withheld::default();
         for (text, error) in [
             ("{{#include gone.rs}}", Some("cannot include")),
             ("```rust,ignore\n{{#include a.rs:gone}}\n```", Some("there is no anchor")),
-            ("{{#include a.rs}} <!-- {{#include gone.rs}} -->", None),
+            ("{{#include a.rs}}\n\nFor $x_{1}$, write `{{#include gone.rs}}`.", None),
         ] {
             let fixture = Fixture::new(&[("src/a.md", text), ("src/a.rs", "code")]);
             let outline = Outline::read(fixture.project(), true).unwrap();
-            let (zoo, withheld) = (Zoo::default(), Withheld::default());
             let mut needed = Needed::default();
             let steps = Steps::new(&outline, &zoo, &withheld, 1, None);
             let (page, _) = steps.page("a.md", None, &Top::default(), &mut needed).unwrap();

@@ -16,7 +16,8 @@ pub(super) fn literal_in(code: &str) -> Vec<(usize, &str)> {
     if lines.is_empty() {
         return lines;
     }
-    let tokens: BTreeSet<_> = tokens_of_piece(code).iter().map(|token| token.text.as_ptr()).collect();
+    let tokens: BTreeSet<_> =
+        tokens_of_piece(code).iter().map(|token| token.text.as_ptr()).collect();
     let hides_code = lines.iter().any(|(_, line)| hides(line) && tokens.contains(&line.as_ptr()));
     if hides_code { Vec::new() } else { lines }
 }

@@ -36,12 +36,13 @@ impl Verdict {
     }
 }
 
-/// Returns the numbers of the lines that have a brace outside comments and inline code.
+/// Returns the numbers of the lines that have the start of a directive, or of a mistyped one, outside comments and inline code.
 fn lines_with_directives(page: &Document) -> Vec<usize> {
     let code = page.events().iter().filter(|(event, _)| matches!(event, Event::Code(_)));
     let quoted: Vec<&Range<usize>> =
         code.map(|(_, bytes)| bytes).chain(page.comments().map(|(_, bytes)| bytes)).collect();
-    let starts = page.text().match_indices('{').map(|(at, _)| at);
+    let starts = ["{{", "{#"].iter().flat_map(|start| page.text().match_indices(start));
+    let starts = starts.map(|(at, _)| at);
     let meant = starts.filter(|at| !quoted.iter().any(|bytes| bytes.contains(at)));
     meant.map(|at| page.origin(at).line).collect()
 }

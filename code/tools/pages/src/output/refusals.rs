@@ -52,8 +52,10 @@ pub(super) fn check_failures(config: &Value, failures: &[String]) -> Result<()> 
     if failures.is_empty() || has_server(config) {
         return Ok(());
     }
-    let lines: Vec<_> =
-        failures.iter().map(|what| format!("{what} has failed, as a warning above explains")).collect();
+    let lines: Vec<_> = failures
+        .iter()
+        .map(|what| format!("{what} has failed, as a warning above explains"))
+        .collect();
     bail!(lines.join("\nerror: "))
 }
 

@@ -387,7 +387,8 @@ fn each_package_is_tested_and_listed_once() {
         let suites = exercises.suites();
         let tested = suites.programs().map(|(_, program)| project.name_of(program.folder()));
         assert_eq!(tested.collect::<Vec<_>>(), ["src/a/ring", "src/b"]);
-        let rows: Vec<_> = exercises.list().iter().map(|own| (own.number, own.runs.len())).collect();
+        let rows: Vec<_> =
+            exercises.list().iter().map(|own| (own.number, own.runs.len())).collect();
         assert_eq!(rows, [(Some(23), 1), (Some(24), 0), (Some(25), 1)]);
     });
 }

@@ -142,9 +142,9 @@ pub(super) fn clashes(project: &Project, questions: &[Question<'_>]) -> Result<V
     let mut problems = Vec::new();
     for (first, second) in clashes {
         let remedy = match (id_for(first), id_for(second)) {
-            (Some(there), Some(here)) => format!(
-                "give the <details> here id=\"{here}\", and the one there id=\"{there}\""
-            ),
+            (Some(there), Some(here)) => {
+                format!("give the <details> here id=\"{here}\", and the one there id=\"{there}\"")
+            }
             _ => "reword one of the questions".into(),
         };
         let Question { from, lines, .. } = &questions[first];
@@ -215,7 +215,8 @@ fn names(known: &[Name], questions: &[Asked<'_>]) -> (Vec<Name>, Vec<Clash>) {
         }
     }
     let mut holders: BTreeMap<String, usize> = BTreeMap::new();
-    holders.extend(old.iter().zip(0..).filter_map(|(name, index)| Some(((*name)?.id.clone(), index))));
+    holders
+        .extend(old.iter().zip(0..).filter_map(|(name, index)| Some(((*name)?.id.clone(), index))));
     let mut names = Vec::new();
     for (index, asked) in questions.iter().enumerate() {
         if let Some(name) = old[index] {
@@ -282,7 +283,8 @@ mod tests {
             entry: json!({ "question": question, "see": "there" }),
         };
         let known = [name("4.1-event-a", OLD), name("4.1-other", "May a clock go backwards?")];
-        names(&known, &questions.iter().map(|&(page, text)| (page, text, None)).collect::<Vec<_>>()).0
+        names(&known, &questions.iter().map(|&(page, text)| (page, text, None)).collect::<Vec<_>>())
+            .0
     }
 
     fn ids(questions: &[(&str, &str)]) -> Vec<String> {
@@ -339,12 +341,15 @@ mod tests {
     /// Returns the names and the refusal for two files of one name, each with the attributes and the text of a question.
     fn in_two_readmes(cards: [(&str, &str); 2], record: &str) -> (Vec<String>, String) {
         let [a, b] = cards.map(|(attributes, text)| {
-            format!("<details class=\"check\" {attributes}><summary>{text}</summary>So.</details>\n")
+            format!(
+                "<details class=\"check\" {attributes}><summary>{text}</summary>So.</details>\n"
+            )
         });
         let fixture =
             Fixture::new(&[("src/a/README.md", &a), ("src/b/README.md", &b), (OWN_FILE, record)]);
         let cards = crate::output::cards::all(fixture.project(), true).unwrap();
-        let refusal = compare_own(fixture.project()).err().map_or_default(|error| error.to_string());
+        let refusal =
+            compare_own(fixture.project()).err().map_or_default(|error| error.to_string());
         (cards.into_iter().map(|card| card.id).collect(), refusal)
     }
 
@@ -363,8 +368,11 @@ mod tests {
             ([("", "Why?"); 2], &both),
         ] {
             let (names, refusal) = in_two_readmes(cards, record);
-            assert!(["src/a/README.md:1", "src/b/README.md:1"].iter().all(|at| refusal.contains(at)));
-            let ids = [0, 1].map(|index| format!("id=\"{}\"", &names[index]["own/README/".len()..]));
+            assert!(
+                ["src/a/README.md:1", "src/b/README.md:1"].iter().all(|at| refusal.contains(at))
+            );
+            let ids =
+                [0, 1].map(|index| format!("id=\"{}\"", &names[index]["own/README/".len()..]));
             assert!(ids.iter().all(|id| refusal.contains(id)), "{refusal}");
             let mended = [0, 1].map(|index| (&*ids[index], cards[index].1));
             assert_eq!(in_two_readmes(mended, record), (names, String::new()));
@@ -373,7 +381,8 @@ mod tests {
 
     #[test]
     fn cards_with_one_id_keep_their_recorded_names_in_either_order() {
-        let record = r#"{"own/README/q": {"question": "Why?"}, "own/README/q-2": {"question": "When?"}}"#;
+        let record =
+            r#"{"own/README/q": {"question": "Why?"}, "own/README/q-2": {"question": "When?"}}"#;
         let found = in_two_readmes([("id=q", "When?"), ("id=q", "Why?")], record);
         assert_eq!(found, (vec!["own/README/q-2".into(), "own/README/q".into()], String::new()));
     }

@@ -276,7 +276,8 @@ fn a_package_passes_without_tests_and_fails_with_a_false_doc_test() {
 
 #[test]
 fn a_program_gets_cargo_s_configuration_and_is_not_compiled_again_after_a_move() {
-    let main = "fn main() { let unused = 1; print!(\"{} {:?}\", cfg!(lossy), std::env::var(\"NODES\")) }";
+    let main =
+        "fn main() { let unused = 1; print!(\"{} {:?}\", cfg!(lossy), std::env::var(\"NODES\")) }";
     let exercise = Exercise(Fixture::new(&[
         (PAGE, ""),
         ("src/ex/Cargo.toml", "[package]\nname = \"flags\"\nedition = \"2021\"\n"),
