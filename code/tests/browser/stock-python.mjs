@@ -22,6 +22,7 @@ function smallNotebook(root) {
     const { executable } = stdout.trim().split("\n").map((line) => JSON.parse(line)).findLast((message) => message.executable);
     const build = (setting) => {
         const env = { ...process.env, DISTSYS_PYODIDE: setting, MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND: `'${executable}'` };
+        env.MDBOOK_PREPROCESSOR__CHAPTER_TITLES__COMMAND = `'${executable}' titles`;
         Object.assign(env, { CARGO_MANIFEST_DIR: join(copy, "code/tools/pages"), CARGO_TARGET_DIR: join(copy, "target") });
         const { status, stderr } = spawnSync("mdbook", ["build"], { cwd: copy, env, encoding: "utf8" });
         assert.ok(status === 0 && !/download/i.test(stderr), stderr);

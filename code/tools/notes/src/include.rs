@@ -108,6 +108,14 @@ pub fn is_include(line: &str) -> bool {
     directives(line).iter().any(|(_, directive)| matches!(directive, Directive::File { .. }))
 }
 
+/// Returns the words of the last `{{#title}}` in a text, which is the one that counts.
+pub fn title_in(text: &str) -> Option<&str> {
+    directives(text).into_iter().rev().find_map(|(_, directive)| match directive {
+        Directive::Title(words) => Some(words),
+        _ => None,
+    })
+}
+
 /// Lines that may have includes: those of a page, or those that were included.
 struct Source<'a> {
     lines: &'a [Line],
@@ -146,7 +154,7 @@ impl Writer<'_> {
                     self.expanded.escaped.insert(self.expanded.lines.len());
                     &written[1..]
                 }
-                Directive::Title => "",
+                Directive::Title(_) => "",
                 Directive::File { path, form } => {
                     let is_read = self.include(&path, &form, source, &source.lines[row]);
                     if is_read { "" } else { written }
@@ -229,7 +237,8 @@ impl Writer<'_> {
             None => {}
         }
         let folder = path.parent().unwrap_or(source.folder);
-        let own_margin = self.expanded.lines.last().map_or_default(|line| margin::after(&line.text));
+        let own_margin =
+            self.expanded.lines.last().map_or_default(|line| margin::after(&line.text));
         // The line begins with the margin of its source, but text after that may make a comment mark look like prose.
         let margin = std::cmp::max_by_key(source.margin, &own_margin, |margin| margin.len());
         let depth = source.depth + 1;

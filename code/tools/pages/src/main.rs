@@ -19,6 +19,9 @@ fn main() -> ExitCode {
         Some((command, rest)) if command == "private" => {
             project().and_then(|project| moving::run(&project, rest))
         }
+        Some((command, [])) if command == preprocess::titles::ARGUMENT => {
+            project().and_then(|project| preprocess::titles::run(&project))
+        }
         // mdBook asks `supports RENDERER` where book.toml lists no renderers.
         Some(_) => Ok(()),
     };

@@ -18,6 +18,11 @@ pub fn outputs(project: &Project) -> Result<toml::Table> {
     Ok(read(project)?.get("output").and_then(toml::Value::as_table).cloned().unwrap_or_default())
 }
 
+/// Returns whether there is a table `[preprocessor.NAME]`.
+pub fn has_preprocessor(project: &Project, name: &str) -> Result<bool> {
+    Ok(read(project)?.get("preprocessor").and_then(|table| table.get(name)).is_some())
+}
+
 /// Returns the book's title, if it has one.
 pub fn title(project: &Project) -> Result<Option<String>> {
     text(project, "book", "title")

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use anyhow::{Error, Result, anyhow};
 use front::project::Project;
 use lexopt::{Arg, Parser};
+use pages::output::preprocess::titles;
 
 /// The error of a command that has printed its problems already.
 #[derive(Debug)]
@@ -39,11 +40,13 @@ pub fn main(run: impl FnOnce(&str, Parser) -> Result<()>) -> ExitCode {
 }
 
 fn preprocess(mut arguments: Parser) -> Result<()> {
-    // mdBook asks `supports RENDERER` where book.toml lists no renderers.
-    if arguments.values().is_ok_and(|mut values| values.next().is_some()) {
-        return Ok(());
+    let words: Vec<_> = arguments.raw_args()?.collect();
+    match &words[..] {
+        [] => pages::output::preprocess::run(&project()?),
+        [word] if word == titles::ARGUMENT => titles::run(&project()?),
+        // mdBook asks `supports RENDERER` where book.toml lists no renderers.
+        _ => Ok(()),
     }
-    pages::output::preprocess::run(&project()?)
 }
 
 /// Finds the notebook to which this program belongs.

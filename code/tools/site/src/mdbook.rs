@@ -7,7 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, Error, Result, anyhow};
 use front::project::Project;
-use pages::output::preprocess::{ADDS_PYODIDE, MAY_BE_ABANDONED, ONLY, PREVIEW};
+use pages::output::preprocess::{ADDS_PYODIDE, MAY_BE_ABANDONED, ONLY, PREVIEW, titles};
 use pages::output::stage;
 use process::End;
 
@@ -19,6 +19,8 @@ const SERIES: &str = "0.5.";
 const OLDEST_PATCH: u32 = 2;
 /// The setting that turns off content hashes in file names, with which an edit would change every page.
 pub const PLAIN_NAMES: (&str, &str) = ("MDBOOK_OUTPUT__HTML__HASH_FILES", "false");
+/// The variable that overrides the command of the preprocessor for `{{#title}}`.
+pub const TITLES_COMMAND: &str = "MDBOOK_PREPROCESSOR__CHAPTER_TITLES__COMMAND";
 
 /// One build of the pages.
 pub struct Build<'a> {
@@ -78,7 +80,11 @@ pub fn command(project: &Project, program: &Path, destination: &Path) -> Result<
     mdbook.arg("build").arg(project.root()).arg("--dest-dir").arg(destination);
     keep_only_html(project, &mut mdbook)?;
     mdbook.envs(book_toml::settings(project)?.for_mdbook());
-    mdbook.env(variable("command"), preprocessor()?);
+    let preprocessor = preprocessor()?;
+    if book_toml::has_preprocessor(project, titles::NAME)? {
+        mdbook.env(TITLES_COMMAND, format!("{preprocessor} {}", titles::ARGUMENT));
+    }
+    mdbook.env(variable("command"), preprocessor);
     mdbook.env("MDBOOK_BOOK__SRC", stage::create(project, &stage_for(project, destination))?);
     // A build without the preprocessor would have no pages.
     mdbook.env(variable("optional"), "false").env(variable("renderers"), r#"["html"]"#);

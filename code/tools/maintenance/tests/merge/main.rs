@@ -108,6 +108,7 @@ impl Repository {
         let site = project.root().join("book");
         let tool = shlex::try_join([&*shell::program!("maintenance"), "preprocess"]).unwrap();
         let mut mdbook = mdbook::command(project, "mdbook".as_ref(), &site).unwrap();
+        mdbook.env(mdbook::TITLES_COMMAND, format!("{tool} titles"));
         mdbook.env("MDBOOK_PREPROCESSOR__NOTEBOOK__COMMAND", tool);
         mdbook.env("MDBOOK_OUTPUT__HTML__SEARCH", r#"{"enable": false}"#);
         output_of(mdbook.env("CARGO_MANIFEST_DIR", project.code().join("tools/maintenance")));

@@ -11,7 +11,7 @@ pub(super) enum Directive<'a> {
     /// From a backslash to the last `}}` of its line. Only the backslash is removed.
     Escaped,
     /// The title of the page, which leaves no text.
-    Title,
+    Title(&'a str),
     File {
         path: String,
         form: Form<'a>,
@@ -52,7 +52,7 @@ fn parts(text: &str) -> Option<(&str, &str, &str)> {
 
 fn directive<'a>(name: &str, arguments: &'a str) -> Option<Directive<'a>> {
     if name == "title" {
-        return Some(Directive::Title);
+        return Some(Directive::Title(arguments.trim()));
     }
     let is_playground = ["playground", "playpen"].contains(&name);
     let arguments = arguments.trim();

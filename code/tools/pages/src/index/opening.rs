@@ -14,11 +14,9 @@ pub(crate) struct Opening {
     pub(crate) paragraph: Option<String>,
     /// Whether the title has the badge *beyond the course*.
     pub(crate) is_beyond: bool,
-    /// The words of its `{{#title}}`, for the browser's tab.
-    pub(crate) tab: Option<String>,
 }
 
-kept!(Opening { title, paragraph, is_beyond, tab });
+kept!(Opening { title, paragraph, is_beyond });
 
 impl Opening {
     pub(crate) fn of(page: &Document) -> Self {
@@ -28,8 +26,7 @@ impl Opening {
             _ => None,
         });
         let is_beyond = classes.is_some_and(|all| all.iter().any(|class| &**class == "beyond"));
-        let tab = page.directives("title").pop().and_then(|directive| directive.words.ok());
-        Self { title, paragraph: paragraph.map(|it| shortened(&it)), is_beyond, tab }
+        Self { title, paragraph: paragraph.map(|it| shortened(&it)), is_beyond }
     }
 }
 

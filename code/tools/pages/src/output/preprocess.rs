@@ -9,6 +9,7 @@
 mod book;
 mod others;
 mod partial;
+pub mod titles;
 
 use std::collections::BTreeSet;
 use std::io::{self, Read as _, Write as _};

@@ -8,11 +8,6 @@ use crate::index::opening::Opening;
 /// The picture of all previews, below `src/`.
 const PICTURE: &str = "preview.png";
 
-/// Shows a page's `{{#title}}` in the browser's tab. Only mdBook's own preprocessor can change the
-/// element `<title>`, and that one never sees the pages.
-const TAB: &str = "{{#if this.[3]}}<script data-title=\"{{{this.[3]}}}\">\
-    document.title = document.currentScript.dataset.title</script>\n{{/if}}";
-
 /// The path under which mdBook renders a page, and its opening.
 pub(crate) type Rendered<'a> = (String, &'a Opening);
 
@@ -24,9 +19,9 @@ pub(crate) fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String 
         text += &tag("image", &literal(&format!("{address}/{PICTURE}")));
         text += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
     }
-    let entry = |(path, Opening { title, paragraph, tab, .. }): &Rendered<'_>| {
+    let entry = |(path, Opening { title, paragraph, .. }): &Rendered<'_>| {
         let url = address.map(|address| format!("{address}/{}", address_of(path)));
-        json!([title, paragraph, &url, tab].map(|text| text.as_deref().map(literal)))
+        json!([title, paragraph, &url].map(|text| text.as_deref().map(literal)))
     };
     // mdBook renders the first page a second time, as index.html.
     let index = pages.first().map(|first| ("index.md".to_owned(), entry(first)));
@@ -40,7 +35,7 @@ pub(crate) fn template(pages: &[Rendered<'_>], address: Option<&str>) -> String 
     let tags = tag("title", &or(0, "chapter_title")) + &tag("description", &or(1, "description"));
     let url = address.map_or_default(|_| tag("url", "{{{this.[2]}}}"));
     // One table, because Handlebars takes seconds to read a condition for each of some hundred pages.
-    text + &format!("{{{{#with (lookup {table} path)}}}}\n{tags}{url}{TAB}{{{{/with}}}}\n")
+    text + &format!("{{{{#with (lookup {table} path)}}}}\n{tags}{url}{{{{/with}}}}\n")
 }
 
 /// Returns a tag for each page that is beyond the course, so that the sidebar can leave it out.
@@ -78,7 +73,7 @@ mod tests {
         let published = template(&pages, Some("https://example.org/notes"));
         for wanted in [
             tag("image", "https://example.org/notes/preview.png"),
-            r#""my a.md":["&quot;&#123;&#123;a}}&quot;",null,"https://example.org/notes/my%20a.html",null]"#.into(),
+            r#""my a.md":["&quot;&#123;&#123;a}}&quot;",null,"https://example.org/notes/my%20a.html"]"#.into(),
         ] {
             assert!(published.contains(&wanted), "{wanted} is not in {published}");
         }

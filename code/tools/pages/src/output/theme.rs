@@ -124,9 +124,8 @@ mod tests {
     fn a_template_is_replaced_only_if_it_is_as_a_build_has_left_it() {
         let mine = "<meta name=\"author\" content=\"Me\">\n";
         let oldest = "{{#if (or (eq path \"a.md\"))}}\n<meta property=\"og:title\" content=\"A\">\n{{/if}}\n";
-        let template = crate::output::previews::template(&[], Some("https://example.org"));
-        let unsigned = template.split_inclusive('\n').filter(|line| !line.contains("data-title"));
-        for old in [oldest.to_owned(), signed("old\n"), unsigned.collect()] {
+        let unsigned = crate::output::previews::template(&[], Some("https://example.org"));
+        for old in [oldest.to_owned(), signed("old\n"), unsigned] {
             assert_eq!(built(&[(HEAD, &old)]).0, signed("new\n"));
             for edited in [mine.to_owned(), format!("{old}{mine}"), format!("{mine}{old}")] {
                 let (template, warned, _) = built(&[(HEAD, &edited)]);

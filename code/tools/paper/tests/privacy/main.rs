@@ -40,10 +40,12 @@ impl Notebook {
     /// Creates a notebook with every place. The seed chooses their order, their syntax and their line endings.
     fn new(seed: u64) -> Self {
         let command = format!("'{}' preprocess", TOOL.display());
+        let titles = format!("{command} titles");
         let book = format!(
             "[book]\nsrc = '.staged/mdbook'\n[build]\nextra-watch-dirs = ['src']\n\
              [preprocessor.notebook]\ncommand = {command:?}\nafter = ['links']\n\
              also-publish = ['place13/.well-known', 'place13/.nojekyll']\n\
+             [preprocessor.chapter-titles]\ncommand = {titles:?}\nrenderers = ['html']\n\
              [output.html]\ntheme = 'code/web/theme'\n"
         );
         let fixture = Fixture::new(&[
@@ -253,7 +255,7 @@ fn a_page_is_prepared_for_its_readers() {
     let main = page.split_once("<main>").unwrap().1.split_once("</main>").unwrap().0;
     assert!(main.contains(", 23);") && !main.contains("zanswer"), "{main}");
     assert!(main.contains("<script>"), "its Run button needs a script");
-    assert!(page.contains("data-title=\"A &quot;tab&quot;\""));
+    assert!(page.contains("<title>A &quot;tab&quot;</title>"));
 }
 
 #[test]

@@ -53,6 +53,7 @@ pub(super) fn run_earlier(project: &Project, context: &Value, book: &mut Value) 
 fn earlier(tables: &Value) -> Vec<&str> {
     let configured = tables.as_object().into_iter().flat_map(|all| all.keys());
     let mut waiting: BTreeSet<_> = configured.map(String::as_str).chain([INDEX, LINKS]).collect();
+    waiting.remove(super::titles::NAME);
     let says = |name: &str, key: &str, other: &str| {
         tables[name][key].as_array().is_some_and(|names| names.contains(&json!(other)))
     };
