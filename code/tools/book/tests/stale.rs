@@ -25,9 +25,9 @@ const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 const REAL: &str = "LICENSE-MIT src/ch02-models/2.4-fifo-links.md src/glossary.md src/zoo/links.md src/zoo/runs \
     src/python/fifo-link.md code/web/lab/NOTICES.txt code/web/lab/generated/sources.txt code/src code/tests/golden code/python/distsys \
     code/python/projects code/grader/templates code/zoo/originals.txt code/tools/pages/cards.json code/tools/pages/sources.txt \
-    code/my_code/src src/my-code.md code/tools/snippets/recorded.json";
+    code/python/fifo/main.py code/my_code/src src/my-code.md code/tools/snippets/recorded.json";
 
-const OWN: [(&str, &str); 14] = [
+const OWN: [(&str, &str); 15] = [
     (
         "code/Cargo.toml",
         "[package]\nname = \"tiny\"\nedition = \"2024\"\n[lib]\npath = \"tiny.rs\"\n[workspace]\n",
@@ -57,7 +57,9 @@ const OWN: [(&str, &str); 14] = [
         "src/n/b.md",
         "---\naliases: [Nickname]\n---\n# B\n\n## Part {#old}\n\nA <dfn id=\"t\" title=\"Old.\">term</dfn>.\n\n### Exercise 31\n",
     ),
-    ("src/n/c.md", "# C\n\n### Exercise 32\n"),
+    // Only in a comment may an included file be missing.
+    ("src/n/c.md", "# C\n\n### Exercise 32\n\n<!-- {{#include aside.txt}} -->\n"),
+    ("src/n/aside.txt", "Later."),
     ("src/n/run.md", "# R\n\n{{#run drawn}}\n"),
     ("src/n/part.txt", "\nANCHOR: x\nAn old part, $\\nope$.\nANCHOR_END: x\n"),
     (
@@ -104,7 +106,7 @@ const EDITS: [Edit; 26] = [
     Edit::Text("code/zoo/originals.txt", "link/direct.rs ", "link/direct.rs _"),
     Edit::Text("src/SUMMARY.md", "- [C](n/c.md)", "- [Gone]()"),
     Edit::Name("src/n/p.svg", "src/far/p.svg"),
-    Edit::Name("src/n/part.txt", "deleted.txt"),
+    Edit::Name("src/n/aside.txt", "deleted.txt"),
     Edit::Name("code/tools/snippets/recorded.json", "deleted.json"),
     Edit::Setting("DISTSYS_SEED", "7"),
     Edit::Setting("DISTSYS_ADDRESS", "https://example.org/notes"),
@@ -323,6 +325,20 @@ fn a_build_shows_what_a_program_prints_now_whichever_file_it_reads() {
         let site = notebook.build(&Settings::new(), "site");
         let page = String::from_utf8_lossy(&site[Path::new("n/run.html")]);
         assert!(page.contains(&format!(">{word}<")), "{word}");
+    }
+}
+
+#[test]
+#[ignore = "needs mdBook"]
+fn a_build_fails_for_as_long_as_an_included_file_is_missing() {
+    let notebook = Notebook::new();
+    fs::write(notebook.path("src/SUMMARY.md"), "- [A](n/a.md)\n").unwrap();
+    for is_there in [false, true, false] {
+        notebook.edit(Edit::Name("src/n/part.txt", "deleted.txt"), true);
+        let output = notebook.mdbook(&Settings::new(), "site").output().unwrap();
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.success(), is_there, "{said}");
+        assert_eq!(said.contains("an include of src/n/a.md has failed"), !is_there, "{said}");
     }
 }
 
