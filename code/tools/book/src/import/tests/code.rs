@@ -85,7 +85,12 @@ fn the_report_says_what_runs_what_does_not_and_what_fails() {
         let lines = report.lines().skip_while(|line| !line.starts_with(heading)).skip(1);
         lines.map_while(|line| line.strip_prefix("  src/v/")).collect()
     };
-    assert_eq!(list(next::WILL_RUN), ["ex02/README.md:3: votes.py", "ex02/README.md:5: ask.py"]);
+    let will_run = [
+        "ex02/README.md:3: votes.py",
+        "ex02/README.md:5: ask.py",
+        "ex03/README.md: the tests of src/v/ex03",
+    ];
+    assert_eq!(list(next::WILL_RUN), will_run);
     let unrun = [
         "ex01/README.md: {{#run main.py}}",
         "ex03/README.md: {{#run .}}",
