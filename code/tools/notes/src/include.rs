@@ -219,11 +219,7 @@ impl Writer<'_> {
             self.report(place, what + "; does a file include itself?");
             return true;
         }
-        if path.extension().is_some_and(|ending| ending == "rs") {
-            for (number, line) in hashes::literal_in(&text) {
-                self.expanded.literal_hashes.insert((file.clone(), number), line.to_owned());
-            }
-        }
+        self.note_literal_hashes(&file, &text);
         let (lines, mistake) = form.lines(&text, &file, at);
         match mistake {
             Some(what) => {
@@ -237,13 +233,25 @@ impl Writer<'_> {
             None => {}
         }
         let folder = path.parent().unwrap_or(source.folder);
-        let own_margin =
-            self.expanded.lines.last().map_or_default(|line| margin::after(&line.text));
-        // The line begins with the margin of its source, but text after that may make a comment mark look like prose.
-        let margin = std::cmp::max_by_key(source.margin, &own_margin, |margin| margin.len());
+        let margin = &self.margin_in(source);
         let depth = source.depth + 1;
         self.expand(&Source { lines: &lines, folder, place: Some(place), depth, margin });
         true
+    }
+
+    /// Returns the margin of an include that begins at the end of the last line.
+    fn margin_in(&self, source: &Source<'_>) -> String {
+        let margin = self.expanded.lines.last().map_or_default(|line| margin::after(&line.text));
+        // The line begins with the margin of its source, but text after that may make a comment mark look like prose.
+        if margin.len() < source.margin.len() { source.margin.to_owned() } else { margin }
+    }
+
+    fn note_literal_hashes(&mut self, file: &str, text: &str) {
+        if file.ends_with(".rs") {
+            for (number, line) in hashes::literal_in(text) {
+                self.expanded.literal_hashes.insert((file.to_owned(), number), line.to_owned());
+            }
+        }
     }
 
     fn report(&mut self, place: usize, what: String) {

@@ -182,38 +182,11 @@ fn read_file(project: &Project, file: &'static str) -> Result<Vec<Name>> {
     names.with_context(|| format!("{file} holds something else than names with their questions"))
 }
 
-/// Names the questions. A question gets the stored name of its `id`, or else of the same text on its page, or else of the
-/// same text anywhere, or else of a similar text on its page, or else a new name. The loser of a clash gets a name too,
-/// with which a server goes on.
+/// Gives each question its stored name, or else a new one. The loser of a clash gets a name too, with which a server goes on.
 fn names(known: &[Name], questions: &[Asked<'_>]) -> (Vec<Name>, Vec<Clash>) {
-    let rules: [fn(&Name, &Asked<'_>) -> bool; 5] = [
-        |name, asked| name.question() == asked.1 && has_id_of(name, asked),
-        has_id_of,
-        |name, (page, text, _)| name.question() == *text && name.is_of(page),
-        |name, (_, text, _)| name.question() == *text,
-        |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
-    ];
-    let mut free: Vec<&Name> = known.iter().collect();
-    let mut old: Vec<Option<&Name>> = vec![None; questions.len()];
     // The winner of each clash, by its loser.
     let mut winners = BTreeMap::new();
-    for (number, fits) in (1..).zip(rules) {
-        // A text that is only similar is no claim: a new question may well resemble a reworded one.
-        let is_claim = number < rules.len();
-        for (index, asked) in questions.iter().enumerate() {
-            if old[index].is_some() {
-                continue;
-            }
-            let Some(at) = free.iter().position(|name| fits(name, asked)) else { continue };
-            let name = free.remove(at);
-            old[index] = Some(name);
-            for (rival, asked) in questions.iter().enumerate().skip(index + 1) {
-                if is_claim && old[rival].is_none() && fits(name, asked) {
-                    winners.entry(rival).or_insert(index);
-                }
-            }
-        }
-    }
+    let old = stored_names(known, questions, &mut winners);
     let mut holders: BTreeMap<String, usize> = BTreeMap::new();
     holders
         .extend(old.iter().zip(0..).filter_map(|(name, index)| Some(((*name)?.id.clone(), index))));
@@ -234,6 +207,42 @@ fn names(known: &[Name], questions: &[Asked<'_>]) -> (Vec<Name>, Vec<Clash>) {
         names.push(Name { id, entry: json!({ "question": asked.1 }) });
     }
     (names, winners.into_iter().map(|(loser, winner)| (winner, loser)).collect())
+}
+
+/// Finds for each question the stored name of its `id`, or else of the same text on its page, or else of the same text
+/// anywhere, or else of a similar text on its page. Adds to the `winners` wherever a later question fits as well.
+fn stored_names<'a>(
+    known: &'a [Name],
+    questions: &[Asked<'_>],
+    winners: &mut BTreeMap<usize, usize>,
+) -> Vec<Option<&'a Name>> {
+    let rules: [fn(&Name, &Asked<'_>) -> bool; 5] = [
+        |name, asked| name.question() == asked.1 && has_id_of(name, asked),
+        has_id_of,
+        |name, (page, text, _)| name.question() == *text && name.is_of(page),
+        |name, (_, text, _)| name.question() == *text,
+        |name, (page, text, _)| name.is_of(page) && are_alike(name.question(), text),
+    ];
+    let mut free: Vec<&Name> = known.iter().collect();
+    let mut old: Vec<Option<&Name>> = vec![None; questions.len()];
+    for (number, fits) in (1..).zip(rules) {
+        // A text that is only similar is no claim: a new question may well resemble a reworded one.
+        let is_claim = number < rules.len();
+        for (index, asked) in questions.iter().enumerate() {
+            if old[index].is_some() {
+                continue;
+            }
+            let Some(at) = free.iter().position(|name| fits(name, asked)) else { continue };
+            let name = free.remove(at);
+            old[index] = Some(name);
+            for (rival, asked) in questions.iter().enumerate().skip(index + 1) {
+                if is_claim && old[rival].is_none() && fits(name, asked) {
+                    winners.entry(rival).or_insert(index);
+                }
+            }
+        }
+    }
+    old
 }
 
 fn has_id_of(name: &Name, asked: &Asked<'_>) -> bool {
