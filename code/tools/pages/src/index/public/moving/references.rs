@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::ops::Range;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use front::course::is_of_the_course;
 use front::course::markdown::decoded;
@@ -55,7 +55,8 @@ impl Place<'_> {
         }
         for bytes in paths_of_directives(page.text()) {
             let Some(new) = self.new_path(&page.text()[bytes.clone()]) else { continue };
-            edits.replace(bytes, new);
+            let needs_quotes = new.contains(' ') && !page.text()[..bytes.start].ends_with('"');
+            edits.replace(bytes, if needs_quotes { format!("\"{new}\"") } else { new });
         }
         edits
     }
@@ -86,11 +87,12 @@ impl Place<'_> {
         }
         let (steps_up, shared) =
             new_folder.ancestors().enumerate().find(|(_, above)| new_target.starts_with(above))?;
-        Some("../".repeat(steps_up) + &with_slashes(new_target.strip_prefix(shared).ok()?))
+        let way = "../".repeat(steps_up) + &with_slashes(new_target.strip_prefix(shared).ok()?);
+        Some(if path.ends_with('/') && !way.ends_with('/') { way + "/" } else { way })
     }
 
     /// Returns the new place of a file that moves, or of a folder all of whose files do.
-    fn moved(&self, target: &Path) -> Option<std::path::PathBuf> {
+    fn moved(&self, target: &Path) -> Option<PathBuf> {
         let old = with_slashes(target.strip_prefix(self.src).ok()?);
         if let Some(new) = self.moves.get(&old) {
             return Some(self.src.join(new));
@@ -109,12 +111,15 @@ fn paths_of_directives(text: &str) -> Vec<Range<usize>> {
     for (start, _) in text.match_indices("{{#").filter(|(at, _)| !text[..*at].ends_with('\\')) {
         let line = text[start..].lines().next().unwrap_or_default();
         let Some((directive, _)) = line.split_once("}}") else { continue };
-        let words: Vec<_> = directive.split_whitespace().skip(1).collect();
-        let first = words.iter().find(|word| !word.starts_with("--"));
-        let input = words.iter().skip_while(|word| **word != "<").nth(1);
-        for word in first.into_iter().chain(input) {
-            let path = word.split(':').next().unwrap_or_default();
-            paths.extend(text.substr_range(path).map(Range::from));
+        let Some((_, arguments)) = directive.split_once(' ') else { continue };
+        let program = arguments.trim_start().trim_start_matches("--tests");
+        let input = arguments.split_once(" < ").map(|(_, input)| input);
+        for rest in [program].into_iter().chain(input).map(str::trim_start) {
+            let path = match rest.strip_prefix('"') {
+                Some(quoted) => quoted.split('"').next(),
+                None => rest.split([' ', ':']).next(),
+            };
+            paths.extend(path.and_then(|path| text.substr_range(path)).map(Range::from));
         }
     }
     paths
