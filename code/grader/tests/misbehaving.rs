@@ -4,6 +4,8 @@
 //! The grader starts its program again to run nodes, so this test has a `main` of its own.
 #![allow(clippy::disallowed_methods, reason = "which node it is stands in the environment")]
 
+#[path = "misbehaving/quick_runs.rs"]
+mod quick_runs;
 #[path = "misbehaving/reports.rs"]
 mod reports;
 #[path = "misbehaving/wasteful.rs"]
@@ -127,6 +129,9 @@ fn slow(nodes: u32) -> Fifo<String> {
 
 fn main() -> ExitCode {
     if let Ok(which) = std::env::var(WHICH) {
+        if let Some(status) = quick_runs::program(&which) {
+            return status;
+        }
         if let Some(scenario) = reports::scenario(&which).or_else(|| wasteful::scenario(&which)) {
             return grader::run(scenario);
         }
@@ -165,7 +170,8 @@ fn main() -> ExitCode {
     let kinds = &KINDS[..if thorough { 11 } else { 9 }];
     let mut names: Vec<_> = kinds.iter().map(|(kind, ..)| name_of(kind)).collect();
     names.dedup();
-    let others = || OTHERS.iter().chain(reports::TESTS).chain(wasteful::TESTS);
+    let others =
+        || OTHERS.iter().chain(reports::TESTS).chain(wasteful::TESTS).chain(quick_runs::TESTS);
     let names: Vec<_> = names.iter().map(String::as_str).chain(others().map(|it| it.0)).collect();
     let selected = shell::selected_tests(&names, std::env::args_os().skip(1));
     let mut passes = true;

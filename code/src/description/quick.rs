@@ -15,6 +15,8 @@ impl<R: Value, I: Value> Algorithm<R, I> {
     /// Plays the quick runs, as *Edit and run* does without its thorough judge, and prints a verdict on each guarantee. Ends the
     /// program with the status 1 if one is broken. `assert_correct` searches for longer, and shrinks what it finds.
     ///
+    /// The program refuses any argument, with the status 2. With `notebook::prelude`, it has options such as `--search`.
+    ///
     /// # Panics
     ///
     /// If there is no guarantee, or if the faults cannot be read or played.

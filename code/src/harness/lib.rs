@@ -58,6 +58,9 @@ pub use setup::{Setup, Workload};
 /// Whether [`Harness::check`] can print text. The bundles of editors turn this off, which saves time in the compiler.
 const CHECK_PRINTS_TEXT: bool = true;
 
+/// The exit status of a program that was given an argument.
+const WRONG_USAGE: i32 = 2;
+
 /// A function that checks one guarantee of the service `S`.
 type Check<S, T = Outcome> = Box<dyn Fn(&Trace<ServiceTerms<S>>) -> T>;
 
@@ -192,9 +195,10 @@ impl<N: Node> Harness<N> {
     }
 
     /// Plays the runs and prints the report, even if a handler never returns. Ends the program with the status 1 unless
-    /// every guarantee holds.
+    /// every guarantee holds, and with the status 2 if it was given an argument, because these runs have no options.
     #[track_caller]
     pub fn check(self) {
+        refuse_arguments();
         let _turn = take_turn();
         watchdog::start();
         self.play_all();
@@ -227,6 +231,20 @@ impl<N: Node> Harness<N> {
         }
         assert!(has_run, "this harness has no run to try");
     }
+}
+
+/// Ends the program if it was given an argument. Its verdict would otherwise pass for that of the runs that were asked for.
+fn refuse_arguments() {
+    // A test has a thread of its own, and its arguments are those of the test runner.
+    if std::thread::current().name() != Some("main") {
+        return;
+    }
+    let Some(argument) = std::env::args_os().nth(1) else { return };
+    std::eprintln!(
+        "error: unexpected argument {argument:?}. This program only plays the quick runs, and has no options.\n\
+         An `Algorithm` has options if its file imports `notebook::prelude::*` in place of `distsys::prelude::*`."
+    );
+    std::process::exit(WRONG_USAGE);
 }
 
 /// Prints the report of the current harness, and ends the program unless every guarantee holds.
