@@ -1,11 +1,12 @@
 //! A step tries the faults that it names, and is charged with the violations that it owns.
 
+use crate::shortcuts::Candidate;
 use distsys::layer::names::{A, B};
 use distsys::scenarios::{Run, Scenario, scenarios};
 use distsys::sim::trace::{Text, What};
 use distsys::sim::{Fault, Script};
 use grader::foreign::{Steps, grade_steps, passed, result};
-use grader::{Answer, Effort, Plan, Player, Task, Why, watched};
+use grader::{Answer, Effort, Grade, Plan, Player, Task, Why, watched};
 use templates::{Runs, TEMPLATES, Template};
 
 type IsFault = fn(&What<Text>) -> bool;
@@ -164,6 +165,18 @@ fn two_leaders_in_one_term_fail_the_step_that_names_them_even_if_a_link_is_cut()
     assert_eq!(Template::named("raft").unwrap().steps[failure.step].name, "one leader a term");
 }
 
+#[test]
+fn a_leader_that_drops_entries_as_it_steps_down_fails_the_step_about_that_function() {
+    let name = "raft-deposed-leader-truncates";
+    let mut mutants = zoo::Topic::UNMET.iter().flat_map(|topic| topic.mutants);
+    let mutant = mutants.find(|mutant| mutant.name == name).unwrap();
+    let template = Template::named("raft").unwrap();
+    let scenario = &watched(mutant.scenario().unwrap());
+    let Grade { failure, undecided, .. } = Candidate { template, scenario }.grade_mistake(name);
+    assert_eq!(template.steps[failure.unwrap().step].name, "survives partitions");
+    assert_eq!(undecided, [0; 0], "only a later step has found it");
+}
+
 /// Grades all steps of Raft, and returns the sign that each has in the end.
 fn signs(player: &mut dyn Player) -> String {
     let (raft, mut signs) = (Template::named("raft").unwrap(), [' '; 9]);
@@ -194,7 +207,9 @@ fn the_find_of_a_search_is_charged_to_the_step_that_owns_it() {
         (&crash, "raft::election_safety", "✓✓✓✓✓✗✓✓?"),
         (&crash, "raft::committed_stays", "✓✓✓✓✓✓✗✓?"),
         (&cut, "raft::election_safety", "✓✗✓✓✓✓✓✓?"),
-        (&cut, "raft::committed_stays", "✓✓✓✗✓✓✓✓?"),
+        (&cut, "raft::log_matching", "✓✓✓✗✓✓✓✓?"),
+        (&cut, "raft::committed_stays", "✓✓✓✓✗✓✓✓?"),
+        (&plain, "raft::committed_stays", "✓✓✓✓✗✓✓✓?"),
         (&cut, "raft::progress", "✓✓✓✓✗✓✓✓?"),
     ] {
         let mut player = Answering(|task| match task {
@@ -234,6 +249,29 @@ fn a_planned_run_fails_an_earlier_step_if_its_faults_are_beside_the_point() {
             _ => None,
         });
         assert_eq!(signs(&mut player), expected, "{class:?}, {guarantee}");
+    }
+}
+
+#[test]
+fn a_stale_read_without_a_crash_is_charged_to_the_step_about_reads() {
+    let store = Template::named("key-value-store").unwrap();
+    let scenario = worked(store);
+    let plan = Plan::of(store, &scenario, Effort::Quick).unwrap();
+    let lossy = Run::new(&scenario, 0).with_script(Script::calm());
+    let stale = || vec!["registers::linearizable".to_string()];
+    for is_found_by_search in [true, false] {
+        let mut player = Answering(|task| match task {
+            Task::Aim { .. } => Some(Answer::Found(Some((lossy.clone(), stale())), 1)),
+            Task::Steer { situation, .. } if !is_found_by_search => {
+                let has_crashes = plan.situations[situation].0.class == Runs::Crashes;
+                has_crashes.then(|| Answer::breaking(stale()))
+            }
+            Task::Shrink { .. } => Some(Answer::Smallest(lossy.clone())),
+            _ => None,
+        });
+        let grade = grader::grade(store, &scenario, Effort::Quick, &mut player, &mut |_, _, _| {});
+        let failure = grade.unwrap().failure.unwrap();
+        assert_eq!(store.steps[failure.step].name, "reads what was written");
     }
 }
 

@@ -129,6 +129,11 @@ fn once(scenario: &Scenario) -> Vec<Run> {
     if recovers(scenario) {
         let long = stream(echoing(), 70).with("rounds", 4).with_faults(restarts(4));
         runs.extend((0..4).map(|seed| long.with_seed(seed)));
+        // The drawn messages of this link all differ. With several words, the check of the order could mistake a
+        // message for an equal one that a crash has taken away.
+        let equal = [("everyone", 1), ("messages", 2), ("rounds", 4), ("words", 1)];
+        let equal = run(scenario, echoing(), &equal).with_faults(restarts(4));
+        runs.extend((0..12).map(|seed| equal.with_seed(seed)));
     }
     runs.extend(conversations(scenario));
     // A node that never answers must not hold up the messages to another.

@@ -167,4 +167,9 @@ const SITUATIONS: &[Situation] = &[
         parameters: &cluster(3, 80),
         script: |director| logs::figure_8(director, 70),
     },
+    Situation {
+        name: "a leader steps down, and does not know that one of its entries is committed",
+        script: logs::deposed_heir,
+        ..THREE
+    },
 ];

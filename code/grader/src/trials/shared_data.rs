@@ -108,6 +108,8 @@ fn of_the_store(scenario: &Scenario) -> Vec<Run> {
         with(large(2, 450, 400), away(A, &[B], 0, 600)),
         // They differ in a few keys among many.
         with(large(3, 230, 200), [away(C, &[A, B], 200, 400), restart].concat()),
+        // They differ in some keys among many, which all have the same value.
+        with(large(2, 120, 120).with("values", 1), away(A, &[B], 60, 200)),
         // One key is written hundreds of times.
         with(large(2, 400, 1), away(A, &[B], 380, 600)),
         // Two nodes overwrite each other's values, and their clocks are minutes apart.
@@ -120,6 +122,8 @@ fn of_maps(scenario: &Scenario) -> Vec<Run> {
     vec![
         with(large(120, 100).with("gap", 1), away(A, &[B], 60, 200)),
         with(large(350, 1), Vec::new()),
+        // Many keys get the same value, on both sides of a cut.
+        with(large(24, 16).with("values", 1), away(A, &[B], 0, 300)),
     ]
 }
 
@@ -129,5 +133,9 @@ fn of_texts(scenario: &Scenario) -> Vec<Run> {
     let mut runs: Vec<_> = (1..=4).map(|place| with(typing(place), Vec::new())).collect();
     runs.push(with(random(scenario, 3, 60, 1), away(C, &[A, B], 200, 600)));
     runs.push(with(random(scenario, 2, 300, 2), Vec::new()));
+    // Only its position tells a character from its neighbours.
+    let one_letter = random(scenario, 3, 24, 3).with("values", 1);
+    runs.push(with(one_letter.clone(), Vec::new()));
+    runs.push(with(one_letter, away(C, &[A, B], 50, 300)));
     runs
 }

@@ -42,7 +42,7 @@ pub fn judged(step: &Step, scenario: &Scenario) -> Vec<String> {
     let guarantees = scenario.promises.iter().filter(|guarantee| match step.judged {
         _ if guarantee.name == ANSWERS.name => step.runs == Runs::Calm,
         _ if guarantee.name == LEADS.name => step.runs == Runs::Idle,
-        Judged::All | Judged::ChieflySafety => true,
+        Judged::All | Judged::ChieflySafety | Judged::Chiefly(_) => true,
         Judged::Safety => guarantee.kind == Kind::Safety,
         Judged::These(names) => names.contains(&guarantee.name),
     });
@@ -75,6 +75,42 @@ pub fn why_step_fails(
         .then_some(own)
 }
 
+/// Returns the first step about losses or cut links that names this safety guarantee. To the nodes, a cut link is only lost
+/// or late packets, so the guarantee decides between these steps, and not the faults that a run happens to have.
+fn named_without_crashes(
+    steps: &[Step],
+    (scenario, guarantee): (&Scenario, &str),
+) -> Option<usize> {
+    if is_liveness(guarantee, scenario) {
+        return None;
+    }
+    steps.iter().position(|step| match (step.runs, step.judged) {
+        (Runs::Lossy | Runs::Cut, Judged::These(names) | Judged::Chiefly(names)) => {
+            names.contains(&guarantee)
+        }
+        _ => false,
+    })
+}
+
+/// Returns the step to charge if a search breaks a guarantee in a run whose smallest version has this class.
+pub(super) fn step_of_find(
+    steps: &[Step],
+    (scenario, guarantee): (&Scenario, &str),
+    class: Runs,
+) -> Option<usize> {
+    let owner = |class| {
+        let judges = |step| judged(step, scenario).iter().any(|name| name == guarantee);
+        steps.iter().position(|step| step.runs == class && judges(step))
+    };
+    match class {
+        // It must not matter whether the search has used losses or a cut link.
+        Runs::Lossy | Runs::Cut if !is_liveness(guarantee, scenario) => {
+            named_without_crashes(steps, (scenario, guarantee)).or_else(|| owner(Runs::Lossy))
+        }
+        class => owner(class),
+    }
+}
+
 /// Returns the step to charge if a planned run of `step` breaks a guarantee. That is an earlier one if the faults of `step`
 /// are beside the point. `smallest` returns the class of the run after shrinking, and is called only if that matters.
 pub fn step_of(
@@ -93,13 +129,15 @@ pub fn step_of(
     // To the nodes, a cut link is only lost packets, so it breaks the promise of a step that is about safety under losses.
     let about_safety =
         owner(Runs::Lossy).filter(|&it| is_safety && steps[it].judged != Judged::All);
+    let named = named_without_crashes(&steps[..step], (scenario, guarantee))
+        .filter(|&earlier| may_own(&steps[earlier]));
     let earlier = match steps[step].runs {
         _ if is_about_the_code(guarantee) => None,
         Runs::Cut => about_safety,
         Runs::Crashes if owner(Runs::Lossy).or(owner(Runs::Cut)).is_some() => match smallest() {
             Runs::Crashes => None,
-            Runs::Cut => about_safety.or(owner(Runs::Cut)),
-            _ => owner(Runs::Lossy).or(owner(Runs::Cut)),
+            Runs::Cut => named.or(about_safety).or(owner(Runs::Cut)),
+            _ => named.or(owner(Runs::Lossy)).or(owner(Runs::Cut)),
         },
         _ => None,
     };

@@ -1,6 +1,6 @@
 //! Judges the steps one after the other.
 
-use super::charges::{Why, is_liveness, judged, owned, step_of, why, why_step_fails};
+use super::charges::{Why, is_liveness, judged, owned, step_of, step_of_find, why, why_step_fails};
 use super::known::{Known, smaller};
 use super::searches::{InVain, search, vary};
 use super::task::{Answer, Player, Task};
@@ -298,14 +298,8 @@ impl Grading<'_> {
             return Ok(Failure { step, ..failure });
         }
         failure.run = self.shrink(&failure.run, guarantee);
-        let class = match self.class_of(&failure.run)? {
-            // To the nodes, a cut link is only lost or late packets, so it must not matter which of these a search has used.
-            Runs::Cut if !is_liveness(guarantee, self.scenario) => Runs::Lossy,
-            class => class,
-        };
-        let mut steps = self.template.steps.iter();
-        let owner =
-            steps.position(|it| it.runs == class && judged(it, self.scenario).contains(guarantee));
+        let class = self.class_of(&failure.run)?;
+        let owner = step_of_find(self.template.steps, (self.scenario, guarantee), class);
         Ok(Failure { step: owner.unwrap_or(failure.step), ..failure })
     }
 

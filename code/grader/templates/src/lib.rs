@@ -100,6 +100,9 @@ pub enum Judged {
     /// All guarantees, although the step promises only safety. In a mark, a standstill does not cost this step if it
     /// also costs one that promises progress.
     ChieflySafety,
+    /// All guarantees, although the step's description names only these. If a search breaks one of them without a crash,
+    /// this step is charged.
+    Chiefly(&'static [&'static str]),
     /// All safety guarantees.
     Safety,
     /// The guarantees with these names.

@@ -2,6 +2,14 @@
 
 use crate::{Judged, Runs, Step, Template};
 
+/// The guarantees that no committed entry is lost.
+const COMMITS: &[&str] = &[
+    "raft::leader_completeness",
+    "raft::state_machine_safety",
+    "raft::committed_is_kept",
+    "raft::committed_stays",
+];
+
 pub(crate) const RAFT: Template = Template {
     name: "raft",
     scenario: "raft",
@@ -149,7 +157,7 @@ pub(crate) const RAFT: Template = Template {
             name: "survives partitions",
             wanted: "A leader that is cut off commits nothing new, and no committed entry is lost.",
             runs: Runs::Cut,
-            judged: Judged::All,
+            judged: Judged::Chiefly(COMMITS),
             write: &["on_vote_request", "step_down"],
             ask: "Whose log is good enough for your vote? What does a leader do when it hears of a higher term, and which timer wakes it up later?",
         },
@@ -172,12 +180,7 @@ pub(crate) const RAFT: Template = Template {
             name: "commits only what it may",
             wanted: "Every committed entry is in the log of every later leader.",
             runs: Runs::Crashes,
-            judged: Judged::These(&[
-                "raft::leader_completeness",
-                "raft::state_machine_safety",
-                "raft::committed_is_kept",
-                "raft::committed_stays",
-            ]),
+            judged: Judged::These(COMMITS),
             write: &["commit_log_entries"],
             ask: "An entry of an old term is on a majority. Can a node without it still be elected? And does every node still have the entries that it has acknowledged?",
         },

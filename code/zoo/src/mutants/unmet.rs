@@ -38,6 +38,9 @@ const LINKS: &[Mutant] = mutants! {
             - "ready.push(msg);" + "ready.insert(0, msg);";
         "durable-equal-dropped" breaks "fifo_link::delivery_despite_sender_crash": "the receiver mistakes an equal message for a copy",
             - "ready.push(msg);" + "if !ready.contains(&msg) { ready.push(msg); }";
+        "durable-equal-resent-once" breaks "fifo_link::delivery_despite_sender_crash": "after a crash, only the first of several equal messages is sent again",
+            - "ctx.send(to, Packet::Data(number, msg.clone()));\n        }"
+            + "if !self.kept.unconfirmed.range((to, 0)..(to, number)).any(|(_, earlier)| earlier == msg) { ctx.send(to, Packet::Data(number, msg.clone())); }\n        }";
         "durable-gap-stays" breaks "fifo_link::delivery_despite_sender_crash": "what the receiver had buffered before its crash is not sent again, and blocks all later messages",
             - "self.send_unconfirmed(from, ctx);" + "";
         "durable-first-receiver-only" breaks "fifo_link::delivery_despite_sender_crash": "a long queue for one receiver stops the packets to the others",
@@ -201,6 +204,11 @@ const TRANSACTIONS: &[Mutant] = mutants! {
 };
 
 const LOGS: &[Mutant] = mutants! {
+    in "raft/course/election.rs" of "raft" {
+        "raft-deposed-leader-truncates" breaks "raft::committed_is_kept": "a leader that steps down drops the entries that it has not seen committed",
+            - "// The timer of a leader does not run."
+            + "ctx.store(RaftWrite::Truncate(self.commit_length)); self.log.truncate(self.commit_length as usize);";
+    }
     in "raft/beyond/snapshots.rs" of "raft-members" {
         "raft-snapshot-forgets-members" breaks "replicated_log::one_log": "a snapshot forgets the changes of the members",
             - "longer.members = Some(members.clone());"

@@ -3,8 +3,11 @@
 use super::elections::require;
 use crate::trials::cluster::MOMENT;
 use crate::trials::director::{Director, Steered};
-use distsys::layer::{MILLIS, NodeId, SECONDS};
+use distsys::layer::{MILLIS, NodeId, SECONDS, Time};
 use distsys::sim::Fault;
+
+/// Longer than any election timeout that the README advises.
+const TIMEOUT: Time = 3 * SECONDS;
 
 impl Director<'_> {
     /// Has the leader broadcast this many messages, and waits until its log is that much longer. A node may append its
@@ -160,6 +163,34 @@ pub(super) fn old_acknowledgements(d: &mut Director) -> Steered {
     d.release(|_| true, 1);
     d.reached();
     d.wait(5 * MOMENT)?;
+    d.go_on()
+}
+
+/// The first leader commits an entry with the help of one follower, its heir, which never learns of the commit. The heir
+/// stands, leads and steps down, and its copy of the entry is needed for a majority all along.
+pub(super) fn deposed_heir(d: &mut Director) -> Steered {
+    let old = d.settled()?;
+    let [heir, third] = d.others(&[old])?;
+    let term = d.term(old);
+    d.connect(|from, to| (from, to) != (old, third));
+    d.commit(old, 1)?;
+    d.lose(|packet| packet.from == old);
+    d.connect(|from, _| from != old);
+    d.elected(&[heir], term)?;
+    let term = d.term(heir);
+    d.lose(|packet| packet.from == heir);
+    d.connect(|from, _| from == third);
+    let deadline = d.now() + TIMEOUT;
+    d.until(|d| !d.leads(heir) || d.now() > deadline)?;
+    if d.leads(heir) {
+        // With pre-votes, the third node cannot begin a term, so the first leader has to.
+        d.groups(&[&[old, third]]);
+        d.elected(&[old], term)?;
+        d.lose(|packet| packet.from == old);
+        d.groups(&[&[old, heir]]);
+        d.until(|d| !d.leads(heir))?;
+    }
+    d.reached();
     d.go_on()
 }
 

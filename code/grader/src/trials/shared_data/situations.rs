@@ -1,5 +1,6 @@
 //! Situations of the eventually consistent store.
 
+use super::workloads::{ONE_VALUE, letter};
 use crate::trials::Situation;
 use crate::trials::director::{Director, Steered};
 use distsys::layer::{MILLIS, NodeId, SECONDS};
@@ -17,7 +18,30 @@ pub(super) const ALL: &[Situation] = &[
         6,
         after_a_fast_clock,
     ),
+    Situation {
+        parameters: EQUAL_WRITES,
+        ..situation(
+            "a node misses the writes of one value under two keys",
+            Runs::Lossy,
+            PAIRS,
+            equal_writes_missed,
+        )
+    },
+    Situation {
+        parameters: EQUAL_WRITES,
+        ..situation(
+            "two nodes have one value under different keys, and its writer is gone",
+            Runs::Crashes,
+            PAIRS,
+            equal_writes_divided,
+        )
+    },
 ];
+
+/// The number of pairs of keys that get equal values. Only keys that a solution hashes together can hide each other, and
+/// the grader does not know which these are.
+const PAIRS: u64 = 16;
+const EQUAL_WRITES: &[(&str, u64)] = &[("steered", ONE_VALUE), ("spread", PAIRS + 1)];
 
 const fn situation(
     name: &'static str,
@@ -66,6 +90,33 @@ fn after_a_fast_clock(d: &mut Director) -> Steered {
     set(d, second, 'a')?;
     spread(d, second, 'a')?;
     set(d, third, 'a')?;
+    d.reached();
+    Ok(())
+}
+
+/// Returns the first key, and another one that the seed chooses.
+fn pair_of_keys(d: &Director) -> [char; 2] {
+    [letter(0), letter(1 + d.seed() % PAIRS)]
+}
+
+/// Finds hashes in which equal records cancel each other, as in an XOR that leaves out the keys.
+fn equal_writes_missed(d: &mut Director) -> Steered {
+    for key in pair_of_keys(d) {
+        set(d, A, key)?;
+        d.lose(|packet| packet.from == A);
+    }
+    d.reached();
+    Ok(())
+}
+
+/// Finds hashes that cover the records but not their keys. The writer has both records, so it would repair the others.
+fn equal_writes_divided(d: &mut Director) -> Steered {
+    for (key, receiver) in pair_of_keys(d).into_iter().zip([B, C]) {
+        let earlier = d.in_flight();
+        set(d, A, key)?;
+        d.lose(|packet| packet.to != receiver && !earlier.contains(&packet));
+    }
+    d.kill(A);
     d.reached();
     Ok(())
 }

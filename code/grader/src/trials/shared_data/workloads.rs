@@ -1,6 +1,7 @@
 //! Workloads that only the grader uses: with reads, many keys, long texts, and values that repeat.
 
 use distsys::layer::{MILLIS, NodeId, Time, Value};
+use distsys::node::names::A;
 use distsys::random::{Purpose, below, draws};
 use distsys::scenarios::{Parameter, Parameters, Scenario};
 use distsys::service::{Edit, MapRequest};
@@ -23,8 +24,8 @@ const OF_MAPS: [Parameter; 2] = [
     parameter(
         "steered",
         0,
-        2,
-        "1: a script of the grader chooses the requests and their times; 2: from more removals",
+        ONE_VALUE,
+        "1: a script of the grader chooses the requests and their times; 2: from more removals; 3: from writes of one value",
     ),
 ];
 const OF_TEXTS: [Parameter; 1] = [parameter(
@@ -33,6 +34,9 @@ const OF_TEXTS: [Parameter; 1] = [parameter(
     4,
     "0: they are anywhere; A types at 1: the start, 2: place 1, 3: the middle, 4: the end",
 )];
+
+/// The value of the parameter `steered` with which A can write one value under each key.
+pub(super) const ONE_VALUE: u64 = 3;
 
 /// The time from the last random request to the final reads.
 const UNTIL_READS: Time = 1_500 * MILLIS;
@@ -51,6 +55,7 @@ pub(super) fn of_map<K: Value, V: Written>(scenario: Scenario, entries: Entries<
     scenario.with_workload(parameters, move |p| match (p.get("steered"), p.get("random")) {
         (0, 0) => None,
         (0, _) => Some(entries.random(p)),
+        (ONE_VALUE, _) => Some(entries.one_value(p)),
         _ => Some(entries.for_scripts(p)),
     })
 }
@@ -126,6 +131,11 @@ impl<K, V: Written> Entries<K, V> {
             workload.extend(NodeId::all(p.nodes()).map(|node| (end, node, self.read(key))));
         }
         workload
+    }
+
+    /// Returns a write of A for each key, all with the same value.
+    fn one_value(&self, p: &Parameters) -> Workload<MapRequest<K, V>> {
+        (0..p.get("spread")).map(|key| (MILLIS, A, self.set(key, 1))).collect()
     }
 
     /// Returns, for each node and each of three keys, three writes, a removal and a read.
