@@ -1,6 +1,7 @@
 //! Tests that a program with only the quick runs refuses arguments. That needs a `main`, which other test programs lack.
 
 use crate::{Test, again, says};
+use distsys::layer::names::A;
 use distsys::prelude::*;
 
 pub(crate) const TESTS: &[(&str, Test)] = &[
@@ -18,6 +19,7 @@ pub(crate) const TESTS: &[(&str, Test)] = &[
     }),
 ];
 
+const MESSAGE: u8 = 7;
 const GUARANTEE: &str = "no message is made up";
 
 /// Runs the program of a kind that belongs to these tests.
@@ -31,11 +33,13 @@ pub(crate) fn program(kind: &str) -> Option<ExitCode> {
 }
 
 fn main() -> ExitCode {
-    let workload = |_| vec![(MILLIS, NodeId(0), SendTo { to: NodeId(0), msg: 7_u8 })];
+    let workload = |_| vec![(MILLIS, A, SendTo { to: A, msg: MESSAGE })];
     Algorithm::new("A reliable link", reliable_links, workload)
-        .safety(GUARANTEE, |events| match events.indications().count() {
-            0 | 1 => Ok(()),
-            count => Err(format!("{count} messages are delivered")),
+        .safety(GUARANTEE, |events| {
+            match events.indications_at(A).iter().find(|delivery| delivery.msg != MESSAGE) {
+                Some(delivery) => Err(format!("A delivers {}", delivery.msg)),
+                None => Ok(()),
+            }
         })
         .main()
 }
