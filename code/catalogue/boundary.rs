@@ -31,8 +31,10 @@ const MUTANT: &str = "{mutant}";
 pub struct Boundary {
     /// The types of the constructor's arguments, in brackets.
     pub(crate) arguments: &'static str,
-    pub(crate) implements: &'static str,
-    pub(crate) uses: &'static str,
+    /// The service that the layer implements.
+    pub implements: &'static str,
+    /// The service that it uses, with `_` for each type of the reader's.
+    pub uses: &'static str,
     /// Whether the constructor returns a `Vec` with all nodes.
     pub(crate) makes_all_nodes: bool,
     /// A statement that writes what a guarantee reads from the reader's values at `a` and `b`.
@@ -81,6 +83,13 @@ impl Boundary {
             "|operation, a, b| Boundary::<{implements}, {uses}, {below}>::operate((operation, a, b), {new}, |a, b| {{ {reads} }})"
         )
         .replace(MUTANT, module)
+    }
+
+    /// Returns the constructor in `made_by` as a closure that takes a tuple of its arguments.
+    pub fn constructor(&self, made_by: &str, module: &str) -> String {
+        let (arguments, names) = (self.arguments, self.argument_names());
+        let constructor = made_by[constructor_in(made_by)].replace(MUTANT, module);
+        format!("|({names})| {{ let new: fn{arguments} -> _ = {constructor}; new({names}) }}")
     }
 
     /// Returns a name for each argument, followed by a comma.

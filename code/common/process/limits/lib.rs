@@ -41,6 +41,14 @@ pub fn computed_too_long(status: ExitStatus) -> bool {
     system::computed_too_long(status)
 }
 
+/// Ends this process as a child has ended, so that [`computed_too_long`] says the same of both.
+pub fn end_like(child: ExitStatus) -> ! {
+    if computed_too_long(child) {
+        system::end_as_too_long();
+    }
+    std::process::exit(child.code().unwrap_or(1))
+}
+
 /// On Linux, makes this process the parent of every descendant whose own parent ends.
 pub fn adopt_orphans() {
     system::adopt_orphans();
@@ -61,6 +69,7 @@ mod system {
     pub(crate) fn limit_children(_: u64) {}
     /// WebAssembly calls this too, and would panic if it read a clock.
     pub(crate) fn allow(_: u64, _: bool) {}
+    pub(crate) fn end_as_too_long() {}
     pub(crate) fn adopt_orphans() {}
     pub(crate) fn kill_group(_: u32) {}
 

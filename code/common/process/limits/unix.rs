@@ -62,6 +62,10 @@ pub(crate) fn computed_too_long(status: ExitStatus) -> bool {
     status.signal() == Some(Signal::XCPU.as_raw())
 }
 
+pub(crate) fn end_as_too_long() {
+    let _ = rustix::process::kill_process(rustix::process::getpid(), Signal::XCPU);
+}
+
 pub(crate) fn adopt_orphans() {
     #[cfg(target_os = "linux")]
     let _ = rustix::process::set_child_subreaper(Some(rustix::process::getpid()));

@@ -1,6 +1,7 @@
 //! A process with its descendants. A process group would be simpler, but Ctrl-C would not reach it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessStatus, ProcessesToUpdate
 const ROUNDS: usize = 2000;
 
 /// The state of a family at one moment.
-#[derive(Clone, Copy)]
+#[derive(Clone, Default)]
 pub(crate) struct Measurement {
     /// The processor time since the start.
     pub(crate) computed: Duration,
@@ -18,10 +19,12 @@ pub(crate) struct Measurement {
     pub(crate) is_runnable: bool,
     pub(crate) memory: u64,
     pub(crate) processes: usize,
+    pub(crate) beyond_workers: BTreeMap<u32, u64>,
 }
 
 pub(crate) struct Family {
     system: System,
+    root: Pid,
     /// The process whose children are members too.
     guardian: Option<Pid>,
     /// The living members at the last look. They stay members if their parent ends.
@@ -32,8 +35,8 @@ pub(crate) struct Family {
 
 impl Family {
     pub(crate) fn of(root: u32, system: System) -> Self {
-        let members = [Pid::from_u32(root)].into();
-        Self { system, guardian: None, members, milliseconds: BTreeMap::new() }
+        let root = Pid::from_u32(root);
+        Self { system, root, guardian: None, members: [root].into(), milliseconds: BTreeMap::new() }
     }
 
     pub(crate) fn adopt_children_of(&mut self, guardian: u32) {
@@ -47,10 +50,14 @@ impl Family {
         let usage = ProcessRefreshKind::nothing().with_cpu().with_memory().with_tasks();
         self.system.refresh_processes_specifics(ProcessesToUpdate::Some(&members), true, usage);
         let mut memory = 0;
+        let mut beyond_workers = BTreeMap::new();
         let mut threads = Vec::new();
         for process in members.iter().filter_map(|id| self.system.process(*id)) {
             self.milliseconds.insert(process.pid(), process.accumulated_cpu_time());
             memory += process.memory();
+            if process.pid() != self.root && process.parent() != Some(self.root) {
+                beyond_workers.insert(process.pid().as_u32(), process.memory());
+            }
             // The processor time of short-lived children is never seen. So they do not keep a
             // family awake, or an endless row of them would cost nothing.
             if earlier.contains(&process.pid()) {
@@ -64,6 +71,7 @@ impl Family {
             is_runnable: cfg!(target_os = "linux") && self.has_runnable(&threads),
             memory,
             processes: members.len(),
+            beyond_workers,
         }
     }
 
@@ -115,5 +123,8 @@ impl Family {
 }
 
 fn is_alive(process: &Process) -> bool {
-    !matches!(process.status(), ProcessStatus::Zombie | ProcessStatus::Dead)
+    // Linux also calls a process a zombie if only its first thread has ended.
+    let threads =
+        || fs::read_dir(format!("/proc/{}/task", process.pid())).map_or(0, Iterator::count);
+    !matches!(process.status(), ProcessStatus::Zombie | ProcessStatus::Dead) || threads() > 1
 }

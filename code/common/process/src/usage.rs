@@ -1,5 +1,6 @@
 //! The time and the memory that a program has used.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::family::Measurement;
@@ -20,6 +21,8 @@ pub struct Usage {
     pub memory: u64,
     /// Their number.
     pub processes: usize,
+    /// The memory of each process other than the first and its children, by its ID.
+    pub beyond_workers: BTreeMap<u32, u64>,
 }
 
 impl Usage {
@@ -35,6 +38,7 @@ impl Usage {
         self.computed = now.computed;
         self.memory = now.memory;
         self.processes = now.processes;
+        self.beyond_workers = now.beyond_workers;
     }
 }
 
@@ -47,7 +51,7 @@ mod tests {
         let mut usage = Usage::default();
         (1..100_000).find(|count| {
             let computed = Duration::from_millis(count * milliseconds_in_each);
-            let now = Measurement { computed, is_runnable, memory: 0, processes: 1 };
+            let now = Measurement { computed, is_runnable, ..Measurement::default() };
             usage.add(Duration::from_millis(500), now);
             usage.spent() > Duration::from_secs(10)
         })

@@ -113,9 +113,11 @@ impl Player for WithProgress<'_> {
         let step = self.step.get().min(self.template.steps.len() - 1);
         let label = format!("{}. {}", step + 1, self.template.steps[step].name);
         let progress = Progress::new(&label, tasks.len() as u64);
-        self.pool.grade(self.scenario, &tasks, &|answer| {
+        let answers = self.pool.grade(self.scenario, &tasks, &|answer| {
             progress.advance();
             enough(answer)
-        })
+        });
+        super::marks::note_limit(&answers);
+        answers
     }
 }

@@ -1,6 +1,8 @@
 //! The result of each step, for the table that `cargo book grade` makes of a class.
 
+use crate::solution::limits::MEMORY;
 use crate::verdict::judge::{StepResult, Steps};
+use crate::verdict::task::Answer;
 use std::fs::File;
 use std::io::Write as _;
 
@@ -13,14 +15,27 @@ pub(crate) fn steps() -> Steps {
 
 /// Appends a line such as `0 passed` to the file that `NOTEBOOK_MARKS` names, if the variable is set.
 pub(crate) fn note(result: &StepResult) {
-    let Some(path) = std::env::var_os(FILE) else { return };
     let mark = match (result.is_passed, result.untried.is_empty()) {
         (false, _) => "failed",
         (true, false) => "undecided",
         (true, true) => "passed",
     };
+    append(&format!("{} {mark}", result.step));
+}
+
+/// Says so if one of these answers is that of a worker that has run out of memory.
+pub(crate) fn note_limit(answers: &[Answer]) {
+    let reason = format!("more than {} GB of memory", MEMORY >> 30);
+    if answers.iter().any(|answer| matches!(answer, Answer::Died(how, _) if how.contains(&reason)))
+    {
+        append("limit memory");
+    }
+}
+
+fn append(line: &str) {
+    let Some(path) = std::env::var_os(FILE) else { return };
     let file = File::options().create(true).append(true).open(&path);
-    if let Err(error) = file.and_then(|mut file| writeln!(file, "{} {mark}", result.step)) {
+    if let Err(error) = file.and_then(|mut file| writeln!(file, "{line}")) {
         eprintln!("error: cannot write {}: {error}", path.display());
     }
 }

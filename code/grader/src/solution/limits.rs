@@ -56,7 +56,16 @@ pub(crate) fn begin_run() {
     }
 }
 
+/// The seconds that were allowed last, until [`take_allowance`] is called.
+static ALLOWED: AtomicU64 = AtomicU64::new(0);
+
+/// Returns the seconds that this process has been allowed since the last call, for nodes in another process.
+pub fn take_allowance() -> Option<u64> {
+    Some(ALLOWED.swap(0, Ordering::Relaxed)).filter(|seconds| *seconds > 0)
+}
+
 fn allow(seconds: u64) {
+    ALLOWED.store(seconds, Ordering::Relaxed);
     limits::allow(seconds);
     fuel::allow(seconds);
 }

@@ -1,13 +1,13 @@
 //! Finds the lines of the builder's code that ask for effects, in Rust and in other languages.
 
 use distsys::lines::{Line, Noted, traced};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::backtrace::Backtrace;
 use std::cell::RefCell;
 use std::path::Path;
 
 /// The place in the builder's code that asks for an effect.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Origin {
     /// The line, as in `src/lib.rs:84` or `line 84`.
     pub(crate) line: String,
@@ -41,7 +41,7 @@ pub(crate) fn is_own(layer: &str) -> bool {
 
 /// Runs `act`, and returns the effects that all layers ask for. Those of the builder's layers, and of the layer `own`,
 /// have their origins.
-pub(crate) fn with_origins(own: Option<&str>, act: impl FnOnce()) -> Vec<(Noted, Option<Origin>)> {
+pub fn with_origins(own: Option<&str>, act: impl FnOnce()) -> Vec<(Noted, Option<Origin>)> {
     FOREIGN.set(Some(Vec::new()));
     let ((), notes) = traced(act);
     let mut foreign = FOREIGN.take().unwrap_or_default().into_iter();

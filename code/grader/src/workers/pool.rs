@@ -24,7 +24,7 @@ const MARK: &str = "\u{1}grader ";
 const PATIENCE: Duration = Duration::from_secs(180);
 
 /// Returns whether this process was started as a worker.
-pub(crate) fn is_worker() -> bool {
+pub fn is_worker() -> bool {
     env::args_os().nth(1).is_some_and(|argument| argument == WORKER)
 }
 
