@@ -1,6 +1,7 @@
 """Grades `main.py` in the current folder with the library beside this file, for `cargo book grade`.
 
-The student's code runs only in the workers, so it can neither skip the grading nor choose the exit status.
+The student's code runs only in other processes, so it can neither skip the grading nor choose the exit status. For a class,
+it does not run in the workers either: see `distsys/referee.py`.
 """
 
 import argparse
@@ -44,13 +45,20 @@ def program_of(script: Path) -> Program:
     return Program(str(script), [], str(file), "__main__", "")
 
 
+def append_to_marks(line: str) -> None:
+    """Adds a line to the file of the marks, if one is wanted."""
+    if path := os.environ.get("NOTEBOOK_MARKS"):
+        with open(path, "a", encoding="utf-8") as file:
+            print(line, file=file)
+
+
 class Grading:
     """A grading in the terminal that also notes each step's result, as `marks.rs` does for Rust."""
 
     def __init__(self, options: argparse.Namespace) -> None:
         program = program_of(Path("main.py").absolute())
         mistakes.file = program.file
-        self.options, self.terminal = options, Terminal(distsys.Node, program)
+        self.options, self.terminal = options, Terminal(distsys.Node, program, self._note_limit)
         self.show, self.terminal.pool.tell = self.terminal.pool.tell, self._tell
         self.marks: dict[int, str] = {}
         self.steps = 0
@@ -81,9 +89,11 @@ class Grading:
 
     def _mark(self, index: int, mark: str) -> None:
         self.marks[index] = mark
-        if path := os.environ.get("NOTEBOOK_MARKS"):
-            with open(path, "a", encoding="utf-8") as file:
-                print(index, mark, file=file)
+        append_to_marks(f"{index} {mark}")
+
+    def _note_limit(self, verdict: str) -> None:
+        if verdict.startswith("MemoryError"):
+            append_to_marks("limit memory")
 
     def _stop(self, mark: str, reason: str) -> NoReturn:
         self._mark(len(self.marks), mark)
@@ -114,10 +124,15 @@ def main() -> int:
         instantiate(bytes)
         sys.stdout.buffer.write("\n".join(installation()).encode())
         return 0
-    # As the last entry, the student's folder cannot replace a module of the grader.
-    sys.path.append(os.getcwd())
     try:
-        return Grading(options).run()
+        grading = Grading(options)
+        if launcher := os.environ.get("NOTEBOOK_LAUNCHER"):
+            referee = f"Referee({launcher!r}, {options.title!r})"
+            grading.terminal.pool.statements = f"from distsys.referee import Referee; {referee}.run()"
+        else:
+            # As the last entry, the student's folder cannot replace a module of the grader.
+            sys.path.append(os.getcwd())
+        return grading.run()
     except KeyboardInterrupt:
         return 130
     except (mistakes.Refused, OSError) as error:

@@ -17,7 +17,11 @@ from .report import Report
 #: More would only wait for the longest task, and each takes a few hundred megabytes.
 MOST_WORKERS = 8
 
-_START = "import sys; sys.path[:] = sys.argv[1:]; from distsys.worker import Worker; Worker().run()"
+
+def command_for(statements: str, *more_path: str) -> list[str]:
+    """Returns the command with which a new process runs these statements. It finds the same modules as this one."""
+    start = f"import sys; sys.path[:] = sys.argv[1:]; {statements}"
+    return [sys.executable, "-c", start, *map(os.path.abspath, sys.path), *more_path]
 
 
 def cores() -> int:
@@ -33,13 +37,13 @@ class Stopped(Exception):
 
 
 class _Process:
-    def __init__(self, program: Program, tell: Callable[[list[Any]], None]) -> None:
+    def __init__(self, statements: str, program: Program, tell: Callable[[list[Any]], None]) -> None:
         self.tell = tell
         # Without a fixed order for sets of strings, no run could be repeated.
         variables = {**os.environ, "PYTHONHASHSEED": "0"}
         # The debuggers of VS Code and PyCharm would follow into the worker, and stop in every run of the search.
         with getattr(sys.modules.get("pydevd"), "skip_subprocess_arg_patch", nullcontext)():
-            command = [sys.executable, "-c", _START, *map(os.path.abspath, sys.path)]
+            command = command_for(statements)
             self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=variables)
         self._send(program)
 
@@ -67,13 +71,15 @@ class Pool:
 
     def __init__(self, program: Program, tell: Callable[[list[Any]], None]) -> None:
         self.program, self.tell = program, tell
+        #: What each worker runs.
+        self.statements = "from distsys.worker import Worker; Worker().run()"
         self.workers: list[_Process] = []
         #: The worker that has written the last report.
         self.main: _Process | None = None
         self.threads = ThreadPoolExecutor(MOST_WORKERS)
 
     def _start(self) -> _Process:
-        self.workers.append(_Process(self.program, self.tell))
+        self.workers.append(_Process(self.statements, self.program, self.tell))
         return self.workers[-1]
 
     def _replace(self, worker: _Process) -> _Process:

@@ -8,14 +8,14 @@ import signal
 import sys
 import threading
 import time
-from typing import NoReturn
+from collections.abc import Callable
+from typing import Any, NoReturn
 
 from . import mistakes, start
 from .grader import Grader
 from .mistakes import Fatal
 from .node import Node
 from .program import Program
-from .runtime import instantiate
 from .watchdog import INTERVAL
 
 
@@ -52,12 +52,18 @@ class Worker:
         # No exception may reach the reader's file, which might catch it.
         try:
             self.grader.open(node, lambda: enter(), lambda news: self._send({"news": news}))
-            enter = instantiate(self.grader.session.serve)
+            enter = self._connect()
             threading.Thread(target=self._watch, args=[threading.get_ident()], daemon=True).start()
             while True:
                 self._send(self.grader.answer(*pickle.load(self.input)))
         except BaseException as error:
             self._stop(error)
+
+    def _connect(self) -> Callable[[], bool]:
+        """Returns the function that lets the grader's module answer the session's question."""
+        from .runtime import instantiate
+
+        return instantiate(self.grader.session.serve)
 
     def _watch(self, thread: int) -> None:
         while not (mistake := self.grader.session.watchdog.look(sys._current_frames().get(thread))):
@@ -66,7 +72,7 @@ class Worker:
             time.sleep(INTERVAL)
         self._stop(mistake)
 
-    def _send(self, message: dict[str, object]) -> None:
+    def _send(self, message: dict[str, Any]) -> None:
         if "report" in message:
             message["exported"] = self.grader.exported()
         self.output.write(pickle.dumps(message))
