@@ -26,6 +26,8 @@ fn main() -> ExitCode {
         },
         Ok(Some(Arg::Value(command))) if command == "grade" => grade::run(arguments),
         Ok(Some(Arg::Value(command))) if command == "detach" => detach::run(arguments),
+        // Only the graders of a class give this command.
+        Ok(Some(Arg::Value(command))) if command == "launch" => class::launch(arguments),
         _ => Err(anyhow!("there is only `new`, `grade` and `detach`")),
     };
     match done {

@@ -53,6 +53,11 @@ impl Python {
         let mut command = Command::new(&self.program);
         command.arg(&self.script).current_dir(folder);
         command.envs(self.cache.iter().map(|folder| ("XDG_CACHE_HOME", folder)));
+        // A relative entry would let the grader import modules from this folder.
+        if let Some(path) = std::env::var_os("PYTHONPATH") {
+            let entries = std::env::split_paths(&path).flat_map(std::path::absolute);
+            command.env("PYTHONPATH", std::env::join_paths(entries).unwrap_or_default());
+        }
         command
     }
 

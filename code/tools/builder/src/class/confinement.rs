@@ -1,9 +1,16 @@
 //! Keeps a submission, and its compiler, away from the teacher's files and from the network.
+//!
+//! There are two levels. A compiler or a grader gets an [`Access`]. The grader then starts the submission's code
+//! through [`launch`], which also keeps it from the grader's processes and from the marks.
 
+#[cfg(target_os = "linux")]
+mod calls;
 #[cfg(target_os = "linux")]
 mod linux;
 
+use super::limit::{DISK, MEMORY_OF_A_PROCESS};
 use anyhow::{Context as _, Result};
+use lexopt::Parser;
 use process::Running;
 use std::path::PathBuf;
 use std::process::Command;
@@ -13,6 +20,11 @@ use std::{env, thread};
 /// be secrets.
 const VARIABLES: [&str; 9] =
     ["CARGO", "HOME", "LANG", "LC_", "LD_LIBRARY_PATH", "PATH", "PYTHON", "RUST", "TERM"];
+
+/// The variable that tells a grader which program has the command `launch`.
+pub(super) const LAUNCHER: &str = "NOTEBOOK_LAUNCHER";
+/// The variable that tells that command to set only the limits.
+const WAIVED: &str = "NOTEBOOK_UNCONFINED";
 
 /// What a program may use besides the system's own files. A folder stands for all that is below it.
 #[derive(Default)]
@@ -24,9 +36,8 @@ pub(super) struct Access {
     pub(super) lists: Vec<PathBuf>,
     /// It may also change these. The first is its temporary folder.
     pub(super) writes: Vec<PathBuf>,
-    /// Whether it may set the permissions and dates of files, as a compiler must. The system cannot
-    /// limit that to some files.
-    pub(super) sets_attributes: bool,
+    /// It may create and write files in these folders, but not read them.
+    pub(super) reports_to: Vec<PathBuf>,
 }
 
 /// The way in which programs are started.
@@ -53,12 +64,27 @@ impl Confinement {
 
     pub(super) fn start(self, command: &mut Command, access: &Access) -> Result<Running> {
         if self == Self::Waived {
-            return Ok(Running::start(command)?);
+            return Ok(Running::start(command.env(WAIVED, "1"))?);
         }
         hide_variables(command);
         command.envs(access.writes.first().map(|folder| ("TMPDIR", folder)));
         confined(access, || Ok(Running::start(command)?))
     }
+}
+
+/// Replaces this process by the program in the arguments, which may run a submission's code, and write only to the
+/// current folder.
+pub(crate) fn launch(mut arguments: Parser) -> Result<()> {
+    let mut words = arguments.raw_args()?;
+    let mut program = Command::new(words.next().context("which program?")?);
+    program.args(words);
+    limits::limit_memory(MEMORY_OF_A_PROCESS);
+    // A file that meets this limit exceeds that of the folder, which has a note.
+    limits::limit_children(DISK + 1);
+    if env::var_os(WAIVED).is_none() {
+        restrict_submission()?;
+    }
+    Err(shell::replace_process(&mut program).into())
 }
 
 fn hide_variables(command: &mut Command) {
@@ -78,9 +104,14 @@ fn confined<T: Send>(access: &Access, job: impl FnOnce() -> Result<T> + Send) ->
 }
 
 #[cfg(target_os = "linux")]
-use linux::restrict;
+use linux::{restrict, restrict_submission};
 
 #[cfg(not(target_os = "linux"))]
 fn restrict(_: &Access) -> Result<()> {
     anyhow::bail!("this system is not Linux")
+}
+
+#[cfg(not(target_os = "linux"))]
+fn restrict_submission() -> Result<()> {
+    restrict(&Access::default())
 }

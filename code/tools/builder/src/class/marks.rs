@@ -7,6 +7,8 @@ use templates::Template;
 pub(super) const FILE: &str = ".marks";
 /// The first word of a line that says why a grading has ended early.
 pub(super) const STOPPED: &str = "stopped";
+/// The first word of a line that names a limit, other than time, that the submission has exceeded.
+pub(super) const LIMIT: &str = "limit";
 pub(super) const UNDECIDED: &str = "undecided";
 const NOT_GRADED: &str = "not graded";
 
@@ -40,15 +42,17 @@ impl Grade {
         let [passed, failed, undecided, other, unmarked] =
             ["passed", "failed", "undecided", "other-project", ""]
                 .map(|mark| steps_with(mark, &marks, template));
-        let stopped = marks.get(STOPPED).copied();
+        let limit = marks.get(LIMIT).copied();
+        let stopped = marks.get(STOPPED).copied().or(limit);
         let (result, note) = if !failed.is_empty() {
             let rest = (!unmarked.is_empty()).then(|| stopped.unwrap_or("the grading ended early"));
-            ("failed", failed.iter().map(String::as_str).chain(rest).collect::<Vec<_>>().join("; "))
-        } else if passed.len() == template.steps.len() {
+            let reasons = failed.iter().map(String::as_str).chain(rest.or(limit));
+            ("failed", reasons.collect::<Vec<_>>().join("; "))
+        } else if passed.len() == template.steps.len() && limit.is_none() {
             ("passed", String::new())
         } else if !other.is_empty() {
             (NOT_GRADED, "a solution of another project".into())
-        } else if unmarked.is_empty() && !undecided.is_empty() {
+        } else if unmarked.is_empty() && !undecided.is_empty() && limit.is_none() {
             (UNDECIDED, undecided.join("; "))
         } else {
             (NOT_GRADED, stopped.unwrap_or("the code cannot be run: see the report").into())
@@ -116,6 +120,8 @@ mod tests {
         for (marks, result, note) in [
             ("0 passed\nstopped too slow", NOT_GRADED, "passed 1 of the steps; too slow"),
             ("0 failed\nstopped too slow", "failed", "; too slow"),
+            ("0 passed\n1 passed\n2 passed\n3 passed\n4 passed\nlimit disk", NOT_GRADED, "; disk"),
+            ("0 failed\n1 failed\n2 failed\n3 failed\n4 failed\nlimit disk", "failed", "; disk"),
             ("0 other-project", NOT_GRADED, "another project"),
             ("0 passed\n1 undecided", NOT_GRADED, "see the report"),
         ] {

@@ -13,16 +13,19 @@ macro_rules! pattern {
 mod choice;
 mod code;
 mod confinement;
+mod disk;
 mod download;
 mod duplicates;
 mod fingerprint;
 mod graders;
 mod grading;
 mod handouts;
+mod limit;
 mod marks;
 mod outcome;
 mod output;
 mod platforms;
+mod programs;
 mod rust;
 mod settings;
 mod source;
@@ -36,6 +39,7 @@ mod worksheet;
 use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
 use confinement::Confinement;
+pub(crate) use confinement::launch;
 use front::project::Project;
 use graders::Graders;
 use grading::Grading;
@@ -82,7 +86,7 @@ pub(crate) fn run(project: &Project, path: &Path, options: &Options, thorough: b
         print!("{}", worksheet.announcement(&class));
     }
     println!("{}: grading the submissions, {} in all.", template.title, class.submissions.len());
-    let grader = &mut Graders::new(project, settings, confinement);
+    let grader = &mut Graders::new(project, settings, confinement)?;
     let mut grading = Grading { settings, grader, output };
     let graded = grading.run(&class, &handouts);
     let outcomes = graded.with_context(|| {

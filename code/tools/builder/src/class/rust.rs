@@ -1,6 +1,7 @@
 //! The teacher's project, in which one submission after the other is compiled.
 
 use super::confinement::Access;
+use super::programs;
 use super::source::Source;
 use crate::grade::{cargo_in, forget_earlier_code};
 use anyhow::{Error, Result};
@@ -9,11 +10,18 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 use templates::Template;
+use toml_edit::DocumentMut;
+
+/// The variable that tells the judge's workers which program has the submission's code.
+const GUEST: &str = "NOTEBOOK_GUEST";
 
 /// A compiled project, which stays for the next grading.
 pub(super) struct Build {
-    folder: PathBuf,
-    program: PathBuf,
+    pub(super) folder: PathBuf,
+    /// The grader, which has none of a submission's code. It lies where no later compiler can write.
+    judge: PathBuf,
+    /// The program with the code that was compiled last.
+    guest: PathBuf,
     /// What its compiler may use.
     pub(super) access: Access,
 }
@@ -25,16 +33,20 @@ impl Build {
             fs::remove_dir_all(folder.join("src"))?;
         }
         crate::new::write(project, template, &folder, None)?;
-        let program = shell::build(&mut cargo_build(&folder)).map_err(Error::msg)?;
-        Ok(Build { access: access_of_compiler(project, &folder)?, folder, program })
+        add_programs(template, &folder)?;
+        let build = |name| shell::build(&mut cargo_build(&folder, name)).map_err(Error::msg);
+        let judge = folder.with_file_name("judge").with_extension(env::consts::EXE_EXTENSION);
+        fs::copy(build("judge")?, &judge)?;
+        let guest = build("guest")?;
+        Ok(Build { access: access_of_compiler(project, &folder)?, folder, judge, guest })
     }
 
-    /// Replaces the project's library by this source, and returns the command that compiles it. `main.rs` stays the
-    /// teacher's, because it calls the grader.
+    /// Replaces the project's library by this source, and returns the command that compiles it.
     pub(super) fn compiler(&self, template: &Template, source: &Source) -> Result<Command> {
         let src = self.folder.join("src");
         fs::remove_dir_all(&src)?;
         source.write(&src)?;
+        // The manifest names this file.
         fs::write(src.join("main.rs"), template.program())?;
         self.recompiler()
     }
@@ -42,29 +54,51 @@ impl Build {
     /// Returns the command that compiles the project's own code again.
     pub(super) fn recompiler(&self) -> Result<Command> {
         forget_earlier_code(&self.folder)?;
-        let mut cargo = cargo_build(&self.folder);
+        let mut cargo = cargo_build(&self.folder, "guest");
         cargo.args(["--quiet", "--color=never", "--frozen"]);
         Ok(cargo)
     }
 
-    /// Returns what the program of [`Build::grader`] may use.
-    pub(super) fn access_of_grader(&self, folder: &Path) -> Access {
-        let (reads, writes) = (vec![self.program.clone()], vec![folder.to_owned()]);
-        Access { reads, writes, ..Access::default() }
+    /// Returns the files that the program of [`Build::grader`] reads.
+    pub(super) fn programs(&self) -> Vec<PathBuf> {
+        vec![self.judge.clone(), self.guest.clone()]
     }
 
     /// Returns the command that grades the code that was compiled last, and stores a failed run in this folder.
     pub(super) fn grader(&self, folder: &Path) -> Command {
-        let mut program = Command::new(&self.program);
-        program.arg("--grade").current_dir(folder).env("CARGO_MANIFEST_DIR", folder);
-        program
+        let mut judge = Command::new(&self.judge);
+        judge.arg("--grade").current_dir(folder).env(GUEST, &self.guest);
+        // With this variable, the grader would compile a project that it finds in the submission's folder.
+        judge.env_remove("CARGO_MANIFEST_DIR");
+        judge
     }
 }
 
-fn cargo_build(folder: &Path) -> Command {
+/// Adds the judge and the guest to a new project.
+fn add_programs(template: &Template, folder: &Path) -> Result<()> {
+    let file = folder.join("Cargo.toml");
+    let mut manifest = fs::read_to_string(&file)?;
+    let parsed: DocumentMut = manifest.parse()?;
+    let grader = parsed["dependencies"]["grader"]["path"].as_str().unwrap_or_default();
+    let apart = toml_edit::Value::from(format!("{grader}/apart"));
+    manifest += &format!("\n[dependencies.apart]\npath = {apart}\n");
+    // Every event passes through these two.
+    for package in ["apart", "postcard"] {
+        manifest += &format!("[profile.dev.package.{package}]\nopt-level = 2\n");
+    }
+    for (name, text) in
+        [("judge", programs::judge(template)?), ("guest", programs::guest(template)?)]
+    {
+        manifest += &format!("[[bin]]\nname = \"{name}\"\npath = \"{name}.rs\"\n");
+        fs::write(folder.join(name).with_extension("rs"), text)?;
+    }
+    Ok(fs::write(file, manifest)?)
+}
+
+fn cargo_build(folder: &Path, program: &str) -> Command {
     let mut cargo = cargo_in(folder);
     // A wrapper such as sccache would compile in a server, which is not confined.
-    cargo.arg("build").env("RUSTC_WRAPPER", "");
+    cargo.args(["build", "--bin", program]).env("RUSTC_WRAPPER", "");
     cargo
 }
 
@@ -90,5 +124,5 @@ fn access_of_compiler(project: &Project, folder: &Path) -> Result<Access> {
     reads.push(shell::output_of(Project::rustc().arg("--print=sysroot"))?.trim().into());
 
     let writes = vec![templates::own_target(folder), folder.to_owned()];
-    Ok(Access { reads, lists: vec![project.code()], writes, sets_attributes: true })
+    Ok(Access { reads, lists: vec![project.code()], writes, ..Access::default() })
 }

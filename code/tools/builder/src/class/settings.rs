@@ -11,7 +11,8 @@ use templates::Template;
 const SECONDS: u32 = 600;
 /// The sources of each grader, below the notebook's folder `code`.
 const PYTHON: &[&str] = &["python/distsys", "python/submission.py", "tools/builder/src/class"];
-const RUST: &[&str] = &["src", "grader", "common", "Cargo.lock", "tools/builder/src/class"];
+const RUST: &[&str] =
+    &["src", "catalogue", "grader", "common", "Cargo.lock", "tools/builder/src/class"];
 
 pub(super) struct Settings {
     pub(super) template: &'static Template,
