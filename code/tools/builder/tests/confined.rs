@@ -63,7 +63,7 @@ fn python_reaches_only_its_own_folder_unless_the_machine_is_disposable() {
     let mut editor = Command::new("cat").stdin(Stdio::piped()).spawn().unwrap();
     let editor_id = editor.id();
     let attempts = format!(
-        "import http.client, os, socket\nfile = {file:?}\nfor attempt in [\n\
+        "import http.client, os\nsocket = http.client.socket\nfile = {file:?}\nfor attempt in [\n\
          lambda: open('seen.txt', 'a').write(os.environ.get('KEY', '')),\n\
          lambda: open('seen.txt', 'a').write(open(file).read()),\n\
          lambda: http.client.HTTPConnection('127.0.0.1', {port}).connect(),\n\

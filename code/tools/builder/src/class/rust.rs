@@ -82,9 +82,9 @@ fn add_programs(template: &Template, folder: &Path) -> Result<()> {
     let grader = parsed["dependencies"]["grader"]["path"].as_str().unwrap_or_default();
     let apart = toml_edit::Value::from(format!("{grader}/apart"));
     manifest += &format!("\n[dependencies.apart]\npath = {apart}\n");
-    // Every event passes through these two.
-    for package in ["apart", "postcard"] {
-        manifest += &format!("[profile.dev.package.{package}]\nopt-level = 2\n");
+    // Every event is written and read twice. At the project's level, that would call unoptimised copies of generic functions.
+    for package in ["apart", "postcard", parsed["package"]["name"].as_str().unwrap_or_default()] {
+        manifest += &format!("[profile.dev.package.{package}]\nopt-level = 2\ncodegen-units = 1\n");
     }
     for (name, text) in
         [("judge", programs::judge(template)?), ("guest", programs::guest(template)?)]
