@@ -19,6 +19,7 @@ pub(crate) struct Measurement {
     pub(crate) is_runnable: bool,
     pub(crate) memory: u64,
     pub(crate) processes: usize,
+    pub(crate) computed_beyond_workers: Duration,
     pub(crate) beyond_workers: BTreeMap<u32, u64>,
 }
 
@@ -31,12 +32,21 @@ pub(crate) struct Family {
     members: BTreeSet<Pid>,
     /// The processor time of each member, including those that have ended.
     milliseconds: BTreeMap<Pid, u64>,
+    /// The same without the first process and its children.
+    milliseconds_beyond_workers: BTreeMap<Pid, u64>,
 }
 
 impl Family {
     pub(crate) fn of(root: u32, system: System) -> Self {
         let root = Pid::from_u32(root);
-        Self { system, root, guardian: None, members: [root].into(), milliseconds: BTreeMap::new() }
+        Self {
+            system,
+            root,
+            guardian: None,
+            members: [root].into(),
+            milliseconds: BTreeMap::new(),
+            milliseconds_beyond_workers: BTreeMap::new(),
+        }
     }
 
     pub(crate) fn adopt_children_of(&mut self, guardian: u32) {
@@ -56,6 +66,8 @@ impl Family {
             self.milliseconds.insert(process.pid(), process.accumulated_cpu_time());
             memory += process.memory();
             if process.pid() != self.root && process.parent() != Some(self.root) {
+                self.milliseconds_beyond_workers
+                    .insert(process.pid(), process.accumulated_cpu_time());
                 beyond_workers.insert(process.pid().as_u32(), process.memory());
             }
             // The processor time of short-lived children is never seen. So they do not keep a
@@ -71,6 +83,9 @@ impl Family {
             is_runnable: cfg!(target_os = "linux") && self.has_runnable(&threads),
             memory,
             processes: members.len(),
+            computed_beyond_workers: Duration::from_millis(
+                self.milliseconds_beyond_workers.values().sum(),
+            ),
             beyond_workers,
         }
     }

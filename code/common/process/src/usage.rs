@@ -21,7 +21,9 @@ pub struct Usage {
     pub memory: u64,
     /// Their number.
     pub processes: usize,
-    /// The memory of each process other than the first and its children, by its ID.
+    /// The processor time of the processes other than the first and its children.
+    pub computed_beyond_workers: Duration,
+    /// The memory of each of these, by its ID.
     pub beyond_workers: BTreeMap<u32, u64>,
 }
 
@@ -38,6 +40,7 @@ impl Usage {
         self.computed = now.computed;
         self.memory = now.memory;
         self.processes = now.processes;
+        self.computed_beyond_workers = now.computed_beyond_workers;
         self.beyond_workers = now.beyond_workers;
     }
 }

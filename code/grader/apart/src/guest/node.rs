@@ -44,7 +44,7 @@ impl<N: Layer> Event<N> {
             Input::Receive(indication) => layer.on_receive(indication.clone(), &mut ctx),
             Input::Timeout(timer) => layer.on_timeout(timer.clone(), &mut ctx),
             Input::Recover(stable) => {
-                *layer = N::on_recovery(layer.clone(), stable.clone(), &mut ctx)
+                *layer = N::on_recovery(layer.clone(), stable.clone(), &mut ctx);
             }
         }
         let late = ctx.into_late_stores();

@@ -21,6 +21,9 @@ const MEMORY_OF_THE_COMPILER: u64 = 4 * GB;
 const DISK_OF_THE_COMPILER: u64 = GB;
 const REPORT: u64 = MB;
 
+/// A submission and its grader together get this multiple of the submission's time. Every event crosses between their
+/// processes, and that must cost no mark.
+const TIME_WITH_THE_GRADER: u32 = 5;
 /// A program may always sleep this long, for instance while it waits for a slow disk.
 const PATIENCE: Duration = Duration::from_secs(30);
 /// The time between two measurements of a folder.
@@ -84,7 +87,12 @@ impl<'a> Watch<'a> {
 
     pub(super) fn exceeded(&mut self, usage: &Usage) -> io::Result<Option<Limit>> {
         let (time, own) = ((self.time)(), &usage.beyond_workers);
-        if usage.computed > time || usage.asleep > time.max(PATIENCE) {
+        let computed = if self.is_grader {
+            usage.computed_beyond_workers.max(usage.computed / TIME_WITH_THE_GRADER)
+        } else {
+            usage.computed
+        };
+        if computed > time || usage.asleep > time.max(PATIENCE) {
             return Ok(Some(Limit::Time));
         } else if self.report.metadata()?.len() > REPORT {
             return Ok(Some(Limit::Report));
