@@ -234,14 +234,28 @@ fn reported(name: &str, passes: bool) -> bool {
 type Test = fn(&str) -> bool;
 
 /// The tests of a project's programs among other programs.
-const OTHERS: [(&str, Test); 6] = [
+const OTHERS: [(&str, Test); 7] = [
     ("the_last_failure_changes_no_verdict", forgiven),
     ("a_single_run_of_raft_gets_a_verdict", judged),
     ("the_program_of_another_project_gives_no_grade", another_project),
     ("tests_are_listed_and_filtered", listed),
     ("closed_output_changes_no_result", closed),
     ("a_run_is_replayed_from_utf_16", replayed),
+    ("an_option_that_would_be_ignored_is_refused", refused),
 ];
+
+fn refused(test: &str) -> bool {
+    let is_refused = |(options, reason): (&str, &str)| {
+        let output = again("raft", test).args(options.split(' ')).output().expect("it starts");
+        !output.status.success() && String::from_utf8_lossy(&output.stderr).contains(reason)
+    };
+    let cases = [
+        ("--seed 7 --replay run.json", "--replay replaces"),
+        ("--hint --seed 7", "--hint takes no other"),
+        ("--live --all", "for a printed run"),
+    ];
+    cases.into_iter().all(is_refused)
+}
 
 /// No link can deliver anything in the stored run.
 fn forgiven(test: &str) -> bool {

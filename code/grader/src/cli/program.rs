@@ -155,6 +155,11 @@ fn options(scenario: &Scenario) -> Result<Wanted, lexopt::Error> {
                 let (name, value) = value.split_once('=').ok_or("--set takes NAME=VALUE")?;
                 run = run.with(name, value.parse().map_err(|error| format!("{name}: {error}"))?);
             }
+            Arg::Long("replay") if run != usual => {
+                return Err(
+                    "--replay replaces the whole run, so put it before the other options".into()
+                );
+            }
             Arg::Long("replay") => run = read(&parser.value()?.into())?,
             Arg::Long("svg") => output.file = Some(parser.value()?.into()),
             Arg::Long("all") => output.all = true,
@@ -164,12 +169,20 @@ fn options(scenario: &Scenario) -> Result<Wanted, lexopt::Error> {
             Arg::Long("port") => {
                 live.pass_on(format!("--port={}", parser.value()?.parse::<u16>()?));
             }
+            Arg::Long("hint") if std::env::args_os().len() > 2 => {
+                return Err("--hint takes no other option".into());
+            }
             Arg::Long("hint") => return Ok(Wanted::Hint),
             Arg::Long("help") | Arg::Short('h') => return Ok(Wanted::Help),
             other => return Err(other.unexpected()),
         }
     }
     if live.is_wanted() {
+        if output.all || output.file.is_some() {
+            return Err(
+                "--svg and --all are for a printed run, and not for the live picture".into()
+            );
+        }
         return Ok(Wanted::Live(live, (run != usual).then(|| Box::new(run))));
     }
     Ok(Wanted::Run(Box::new(run), output))
