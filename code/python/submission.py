@@ -83,7 +83,9 @@ class Grading:
                 # The file shows `cargo book grade` that the time limit for the start no longer applies.
                 if path := os.environ.get("NOTEBOOK_MARKS"):
                     Path(path).touch()
-            case ["step", index, passed, _, untried]:
+            case ["step", index, passed, result, untried]:
+                if "played with fewer requests" in str(result):
+                    append_to_marks("smaller run")
                 self._mark(index, "failed" if not passed else "undecided" if untried else "passed")
         self.show(news)
 

@@ -2,6 +2,7 @@
 
 use crate::solution::limits::MEMORY;
 use crate::verdict::judge::{StepResult, Steps};
+use crate::verdict::known::smaller;
 use crate::verdict::task::Answer;
 use std::fs::File;
 use std::io::Write as _;
@@ -23,8 +24,11 @@ pub(crate) fn note(result: &StepResult) {
     append(&format!("{} {mark}", result.step));
 }
 
-/// Says so if one of these answers is that of a worker that has run out of memory.
+/// Says so if these answers show that a worker has run out of memory, or that a run was played with fewer requests.
 pub(crate) fn note_limit(answers: &[Answer]) {
+    if smaller(answers) > 0 {
+        append("smaller run");
+    }
     let reason = format!("more than {} GB of memory", MEMORY >> 30);
     if answers.iter().any(|answer| matches!(answer, Answer::Died(how, _) if how.contains(&reason)))
     {

@@ -178,6 +178,17 @@ fn each_limit_stops_a_submission_with_a_note() {
 }
 
 #[test]
+#[ignore = "needs wasmtime and Landlock"]
+fn the_teacher_marks_a_submission_that_evades_a_large_run() {
+    let solution = text_of("../../python/projects/fifo-link/solution.py");
+    let floods = "+= 1\n        for _ in range(self.last_sent[to] // 500 * 30_000): self.store('sent', 1)\n        self.send";
+    let teacher = Teacher::new();
+    teacher.hand_in("al/main.py", &solution.replace("+= 1\n        self.send", floods));
+    let said = teacher.grade("out", &[]);
+    assert!(said.contains("1  it did not finish a large run"), "{said}");
+}
+
+#[test]
 #[ignore = "needs --thorough and Landlock"]
 fn rust_reaches_neither_its_marks_nor_another_file() {
     let teacher = Teacher::new();

@@ -9,6 +9,8 @@ pub(super) const FILE: &str = ".marks";
 pub(super) const STOPPED: &str = "stopped";
 /// The first word of a line that names a limit, other than time, that the submission has exceeded.
 pub(super) const LIMIT: &str = "limit";
+/// The first word of a line that says that a large run was played with fewer requests.
+const SMALLER: &str = "smaller";
 pub(super) const UNDECIDED: &str = "undecided";
 const NOT_GRADED: &str = "not graded";
 
@@ -22,6 +24,8 @@ pub(super) struct Grade {
     pub(super) other_steps: Vec<String>,
     /// Whether several steps have failed, or one failure has ended the grading early.
     pub(super) may_be_one_slip: bool,
+    /// Whether the nodes were spared a part of a large run, in which they had stalled or ended.
+    pub(super) has_smaller_run: bool,
 }
 
 impl Grade {
@@ -33,6 +37,7 @@ impl Grade {
             note: reason.into(),
             other_steps: Vec::new(),
             may_be_one_slip: false,
+            has_smaller_run: false,
         }
     }
 
@@ -69,7 +74,15 @@ impl Grade {
                         format!("{count} {} {state}", if count == 1 { "step" } else { "steps" })
                     })
                     .collect();
-                Grade { result, passed: Some(count), note, other_steps, may_be_one_slip }
+                let has_smaller_run = marks.contains_key(SMALLER);
+                Grade {
+                    result,
+                    passed: Some(count),
+                    note,
+                    other_steps,
+                    may_be_one_slip,
+                    has_smaller_run,
+                }
             }
         }
     }

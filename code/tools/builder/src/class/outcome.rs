@@ -4,6 +4,7 @@ use super::choice::Choice;
 use super::marks::{Grade, UNDECIDED};
 
 const LEFT_OUT: &str = "some code was left out";
+const SMALLER_RUN: &str = "it did not finish a large run, which was played with fewer requests";
 const ONE_SLIP: &str = "one slip may have cost several steps: look at the code and the report";
 
 /// A submission with its result so far.
@@ -23,6 +24,9 @@ impl Outcome<'_> {
             Err("uses the notebook's own algorithm")
         } else if grade.result == UNDECIDED {
             Err("some steps are undecided")
+        } else if grade.has_smaller_run {
+            // The code may be only slow, or may stall where it would fail.
+            Err(SMALLER_RUN)
         } else if grade.result != "passed" && self.choice.leaves_out_code() {
             // The other file may be the one that the student meant.
             Err(LEFT_OUT)
@@ -54,7 +58,9 @@ impl Outcome<'_> {
         let on_files = Some(&*self.choice.remarks).filter(|it| !it.is_empty());
         let slip = self.may_be_one_slip().then_some(ONE_SLIP);
         let steps = self.grade.iter().flat_map(|it| &it.other_steps).map(String::as_str);
-        on_files.into_iter().chain(slip).chain(steps).collect::<Vec<_>>().join("; ")
+        let has_smaller_run = self.grade.as_ref().is_some_and(|grade| grade.has_smaller_run);
+        let smaller = has_smaller_run.then_some(SMALLER_RUN);
+        on_files.into_iter().chain(slip).chain(smaller).chain(steps).collect::<Vec<_>>().join("; ")
     }
 
     fn may_be_one_slip(&self) -> bool {
