@@ -105,7 +105,7 @@ fn import_folder(
     let record = out_of_git::update(project, &name, (old, ignored), &mut report)?;
     note_private_pages(project, &name, &record)?;
     let kept = marked::keep_from_git(project);
-    report.extend(kept.unwrap_or_else(|error| Some(format!("warning: {error:#}"))));
+    report.extend(kept.unwrap_or_else(|error| vec![format!("warning: {error:#}")]));
     // In a long report, the warnings at its beginning would be missed.
     report.sort_by_key(|line| line.starts_with("warning"));
     if marks_fragments && listed.is_ok() {

@@ -46,8 +46,9 @@ impl Project {
         }
     }
 
-    /// Returns the notebook as if SUMMARY.md did not list these pages below `src/`.
-    pub fn without_pages(&self, left_out: BTreeSet<String>) -> Self {
+    /// Returns the notebook as if SUMMARY.md did not list these pages below `src/` either.
+    pub fn without_pages(&self, mut left_out: BTreeSet<String>) -> Self {
+        left_out.extend(self.left_out.iter().cloned());
         Self { left_out, ..self.clone() }
     }
 

@@ -36,7 +36,7 @@ pub(super) fn hold_back(project: &Project, files: impl IntoIterator<Item = Strin
         return Ok(());
     }
     record.paths.extend(new);
-    record.write(project)
+    record.write(project).map(drop)
 }
 
 /// Decides anew on the folder `name`, and returns the stored record. `old` is the record from before
@@ -86,7 +86,9 @@ pub(super) fn update(
     let private = files.iter().flat_map(|files| &files.private);
     held_back.extend(private.filter(|file| Path::new(file).starts_with(folder)).cloned());
     record.paths.extend(with_whole_folders(folder, &all, &held_back));
-    record.write(project)?;
+    let ignored = record.write(project)?;
+    // Git ignores no path that a commit has. A warning names such a file.
+    held_back.retain(|file| ignored.entry_for(file).is_some());
     record::sort(project, folder, &record)?;
     files?;
     report.extend(changes(folder, &all, &held_back, &old, &record));

@@ -280,7 +280,7 @@ impl<'a> Exercises<'a> {
         // The lists are published, so they must not name what is held back.
         let mut names = Names::new(self.project().root());
         programs.retain(|(program, _)| {
-            names.reason(&self.project().name_of(program.file())).is_ok_and(|why| why.is_none())
+            names.is_public(&self.project().name_of(program.file())).unwrap_or(false)
         });
         programs
     }

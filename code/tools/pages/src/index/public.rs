@@ -132,8 +132,7 @@ impl Publication {
     /// Returns the notebook with only the owner's pages that are public by these rules, and that can be read.
     pub fn own_pages(project: &Project, names: &mut Names) -> Result<Project> {
         let private = Self::with(project, names)?.private.into_keys().collect();
-        let own = Self::readable_own_pages(project)?;
-        Ok(own.without_pages(own.left_out() | &private))
+        Ok(Self::readable_own_pages(project)?.without_pages(private))
     }
 
     /// Returns the notebook with only the owner's pages that can be read, be they public or not.

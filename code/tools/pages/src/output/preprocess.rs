@@ -75,8 +75,8 @@ pub fn run(project: &Project) -> Result<()> {
     // The owner waits for a partial build, and a whole one follows it.
     if context["config"]["preprocessor"]["notebook"][ONLY].is_null() {
         missing::create_pages(project)?;
-        let first_kept = marked::keep_from_git(project)?;
-        first_kept.iter().chain(&exposed::warnings(project)?).for_each(|line| eprintln!("{line}"));
+        let changes = marked::keep_from_git(project)?;
+        changes.iter().chain(&exposed::warnings(project)?).for_each(|line| eprintln!("{line}"));
     }
     let answer = match context["renderer"].as_str() {
         Some("test") => test(project, &context["config"])?,
@@ -186,10 +186,7 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     let Needed { mut made, used, failures } = needed;
     refusals::check_failures(config, &failures)?;
     let copies = if keys[ONLY].is_null() {
-        made.insert(cards::FILE.into(), cards::script(&outline)?.into_bytes());
-        let search = &config["output"]["html"]["search"];
-        let script = prose::script(&outline, &listed(&mut book)?, &contents, search)?;
-        made.insert(prose::FILE.into(), script.into_bytes());
+        made.extend(cards_and_search(&outline, config, &mut book, &contents)?);
         let copies = site::copies(project, &used, &also_published(keys)?, &withheld)?;
         let not_found = not_found.as_ref().map(Document::below_src);
         report(&publication, &outline, config, &copies, not_found, &withheld)?;
@@ -205,6 +202,22 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
     stage.write()?;
     book::lead_edit_links_to_src(&mut book, config)?;
     book::with_contents(book, &contents)
+}
+
+/// Returns the scripts with the cards and with the search's data, given the `contents` of all pages of the `book`.
+fn cards_and_search(
+    outline: &Outline<'_>,
+    config: &Value,
+    book: &mut Value,
+    contents: &[String],
+) -> Result<Files> {
+    let cards = cards::script(outline)?;
+    let search =
+        prose::script(outline, &listed(book)?, contents, &config["output"]["html"]["search"])?;
+    Ok(Files::from([
+        (cards::FILE.into(), cards.into_bytes()),
+        (prose::FILE.into(), search.into_bytes()),
+    ]))
 }
 
 /// Returns the notebook with the pages of the private folder, and those that imports have held back. SUMMARY.md is

@@ -52,9 +52,8 @@ impl Exercises<'_> {
         let imported: BTreeSet<_> =
             pages.keys().flat_map(|file| self.sources.imported_by(file)).collect();
         let mut names = Names::new(self.project().root());
-        let mut is_private = |file: &Path| {
-            !names.reason(&self.project().name_of(file)).is_ok_and(|why| why.is_none())
-        };
+        let mut is_private =
+            |file: &Path| !names.is_public(&self.project().name_of(file)).unwrap_or(false);
         let mut suites = Suites::default();
         for (file, page) in pages {
             // A clone lacks a private file, so it must not decide whether a public page passes.

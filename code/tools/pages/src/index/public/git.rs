@@ -86,6 +86,15 @@ pub(super) fn has_rule_for(folder: &Path, file: &str) -> Result<bool> {
     Ok(output.context("cannot start git")?.status.success())
 }
 
+/// Returns the text that a file in a folder has in the last commit. It is empty if there is no such commit or file.
+pub(super) fn last_committed(folder: &Path, file: &str) -> Result<String> {
+    if !is_inside(folder)? {
+        return Ok(String::new());
+    }
+    let output = run(folder, &["show", &format!("HEAD:./{file}")]).context("cannot start git")?;
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
 /// Takes these files below a folder out of the index, if it has them.
 pub(super) fn untrack(folder: &Path, files: &BTreeSet<String>) -> Result<()> {
     const FILES_PER_COMMAND: usize = 100;

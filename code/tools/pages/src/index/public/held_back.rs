@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use shell::update;
 use walkdir::WalkDir;
 
+use super::Inventory;
 use super::rules::{OF_IMPORTS, Paths};
 use crate::paths::{PRIVATE, PRIVATE_ATTACHMENTS, PRIVATE_RECORD, with_slashes};
 
@@ -57,11 +58,23 @@ impl HeldBack {
         self.paths.entry_for(file)
     }
 
-    /// Stores the record, and makes git ignore all that it names and that no commit has.
-    pub fn write(&self, project: &Project) -> Result<()> {
+    /// Returns the files that were held back in an imported folder that is gone, and that another folder has now.
+    pub(super) fn in_renamed_folders(&self, project: &Project, all: &Inventory) -> Vec<String> {
+        let entries = self.paths.all().iter().filter_map(|path| path.split_once('/'));
+        let orphans = entries
+            .filter(|(folder, rest)| !rest.is_empty() && !project.src().join(folder).exists());
+        let orphans: Paths = orphans.map(|(_, rest)| rest.to_owned()).collect();
+        let is_orphan = |file: &&String| {
+            file.match_indices('/').any(|(at, _)| orphans.entry_for(&file[at + 1..]).is_some())
+        };
+        all.pages.iter().chain(&all.files).filter(is_orphan).cloned().collect()
+    }
+
+    /// Stores the record, and makes git ignore all that it names and that no commit has. Returns those paths.
+    pub fn write(&self, project: &Project) -> Result<Paths> {
         let record = json!({ "paths": self.paths.all(), "pages": self.pages });
         write_private(project, PRIVATE_RECORD, &format!("{record:#}\n"))?;
-        self.paths.tell_git(project, OF_IMPORTS).map(drop)
+        self.paths.tell_git(project, OF_IMPORTS)
     }
 }
 

@@ -61,7 +61,7 @@ impl Notebook {
     /// Does what a build does for git, and returns its messages.
     fn build(&self) -> Result<String> {
         missing::create_pages(self.project())?;
-        let mut said = Vec::from_iter(marked::keep_from_git(self.project())?);
+        let mut said = marked::keep_from_git(self.project())?;
         said.extend(exposed::warnings(self.project())?);
         said.extend(exposed::strays(&Publication::of(self.project())?, &|_| false)?);
         Ok(said.join("\n"))
@@ -264,10 +264,10 @@ fn listing_a_page_creates_it_unless_it_is_private() {
     let summary =
         "- [A *new* one](mine/new.md)\n- [B](private/b.md)\n- [C](marked.md)\n- [D](ignored.md)\n";
     let notebook = Notebook::with(&[
-        ("src/SUMMARY.md", summary),
         ("src/.gitignore", "ignored.md\n"),
         ("own/kept-from-git.txt", "marked.md\n"),
     ]);
+    notebook.write("src/SUMMARY.md", summary);
     notebook.write("book.toml", "[build]\ncreate-missing = false\n");
     let error = notebook.build().unwrap_err().to_string();
     assert!(error.starts_with("src/SUMMARY.md:1: there is no page src/mine/new.md"), "{error}");
@@ -276,6 +276,49 @@ fn listing_a_page_creates_it_unless_it_is_private() {
     assert_eq!(notebook.read("src/mine/new.md"), "# A new one\n");
     assert_eq!(Inventory::of(&notebook.project().src(), "").pages, ["mine/new.md"]);
     assert_eq!(listed_pages(notebook.project()).unwrap(), ["mine/new.md"]);
+
+    // Another clone may have this page, and keep it from git.
+    fs::remove_file(notebook.project().src().join("mine/new.md")).unwrap();
+    notebook.commit();
+    assert!(notebook.build().unwrap_err().to_string().contains("the last commit lists it"));
+}
+
+#[test]
+#[ignore = "needs git"]
+fn the_table_of_exercises_has_nothing_private_and_a_released_file_is_named() {
+    let notebook =
+        Notebook::with(&[("src/n/README.md", "{{#run a.py}}"), ("src/n/a.py", "print()")]);
+    notebook.write("src/SUMMARY.md", "- [A](n/README.md)\n- [Try](n/try.md)\n");
+    notebook.write(
+        "src/n/try.md",
+        &format!("{PRIVATE}# Exercise 9: SECRET\n\n{{{{#run SECRET.py}}}}\n"),
+    );
+    notebook.write("src/n/SECRET.py", "print()");
+    notebook.build().unwrap();
+    // A preview, or a build that hides the solutions, starts from a notebook without its private pages.
+    exercise_index::renew(&Publication::of(notebook.project()).unwrap().project);
+    assert!(notebook.read(exercise_index::FILE).contains("a.py"));
+    notebook.commit();
+    notebook.assert_no_commit_has_a_secret();
+
+    notebook.write("src/n/README.md", "[It](SECRET.py)");
+    assert!(notebook.build().unwrap().ends_with("one uses them: src/n/SECRET.py."));
+}
+
+#[test]
+#[ignore = "needs git"]
+fn what_an_import_has_held_back_stays_private_when_its_folder_is_renamed() {
+    let notebook = Notebook::with(&[("src/old/a.md", "")]);
+    let paths = ["old/home/", "old/b.md"].map(String::from).into_iter().collect();
+    held_back::HeldBack { paths, pages: [].into() }.write(notebook.project()).unwrap();
+    for page in ["src/old/home/c.md", "src/old/b.md"] {
+        notebook.write(page, "SECRET");
+    }
+    notebook.git("mv src/old src/new");
+    notebook.write("src/SUMMARY.md", "- [A](new/a.md)\n");
+    notebook.build().unwrap();
+    notebook.commit();
+    notebook.assert_no_commit_has_a_secret();
 }
 
 #[test]

@@ -26,11 +26,15 @@ pub(super) fn read(root: &Path) -> Paths {
     text_in(&root.join(RECORD)).unwrap_or_default().lines().map(String::from).collect()
 }
 
-/// Brings git's rules up to date, and returns a note on the files that it ignores from now on. Fails if git may lose a file.
-pub fn keep_from_git(project: &Project) -> Result<Option<String>> {
+/// Brings git's rules up to date, and returns notes on the files that it ignores from now on, or no longer. Fails if git
+/// may lose a file.
+pub fn keep_from_git(project: &Project) -> Result<Vec<String>> {
     folder::seal(project)?;
     let (old, held_back) = (read(project.root()), HeldBack::read(project.root())?);
-    let Inventory { mut pages, mut of_tools, .. } = Inventory::of(&project.src(), "");
+    let inventory = Inventory::of(&project.src(), "");
+    let mut before = old.clone();
+    before.extend(held_back.in_renamed_folders(project, &inventory));
+    let Inventory { mut pages, mut of_tools, .. } = inventory;
     let has_folder = pages.iter().any(|page| page.starts_with(PRIVATE_FOLDER));
     of_tools.retain(|path| !path.starts_with(PRIVATE_FOLDER));
     pages.retain(|page| {
@@ -41,29 +45,44 @@ pub fn keep_from_git(project: &Project) -> Result<Option<String>> {
     });
     // A mistake in a public page may prevent the decision on the files, but must expose nothing.
     let has_nothing =
-        !has_folder && pages.is_empty() && old.all().iter().all(|path| of_tools.contains(path));
-    let files = if has_nothing { Ok(BTreeSet::new()) } else { private_files(project, &old) };
+        !has_folder && pages.is_empty() && before.all().iter().all(|path| of_tools.contains(path));
+    let files = if has_nothing { Ok(BTreeSet::new()) } else { private_files(project, &before) };
     let mut new: Paths = pages.iter().chain(&of_tools).cloned().collect();
-    new.extend(files.as_ref().unwrap_or(old.all()).iter().cloned());
-    let mut first_kept = Vec::new();
+    new.extend(files.as_ref().unwrap_or(before.all()).iter().cloned());
+    let mut notes = Vec::new();
     if !new.all().is_empty() || !old.all().is_empty() {
         // The record always covers our rules, or one of them would be taken for the owner's.
         store(project, old.all().union(new.all()))?;
         let ignored = new.tell_git(project, OF_BUILDS)?;
         store(project, new.all().iter())?;
-        first_kept.extend(ignored.all().difference(old.all()).cloned());
-        first_kept.retain(|path| !of_tools.contains(path) && held_back.entry_for(path).is_none());
+        let is_news = |path: &&String| {
+            project.src().join(path).is_file() && held_back.entry_for(path).is_none()
+        };
+        let kept: Vec<_> = ignored.all().difference(old.all()).filter(is_news).cloned().collect();
+        let released: Vec<_> = old.all().difference(new.all()).filter(is_news).cloned().collect();
+        notes = changes(&kept, &released);
     }
     note_listed(project, pages)?;
     exposed::refuse_loss(project)?;
-    files?;
-    Ok((!first_kept.is_empty()).then(|| {
-        format!(
+    files.map(|_| notes)
+}
+
+fn changes(kept: &[String], released: &[String]) -> Vec<String> {
+    let mut notes = Vec::new();
+    if !kept.is_empty() {
+        notes.push(format!(
             "note: from now on, git ignores these files, which are private or go with private text, so keep a backup of them: {}. \
              A file is released when a public page uses it.",
-            exposed::listed(&first_kept)
-        )
-    }))
+            exposed::listed(kept)
+        ));
+    }
+    if !released.is_empty() {
+        notes.push(format!(
+            "note: these files are no longer private, because they are public pages now, or one uses them: {}.",
+            exposed::listed(released)
+        ));
+    }
+    notes
 }
 
 fn private_files(project: &Project, old: &Paths) -> Result<BTreeSet<String>> {
@@ -80,7 +99,7 @@ fn private_files(project: &Project, old: &Paths) -> Result<BTreeSet<String>> {
     if in_doubt.is_empty() {
         return Ok(Files::of(&outline, &mut names, old.all())?.private);
     }
-    let certain = public.without_pages(public.left_out() | &in_doubt);
+    let certain = public.without_pages(in_doubt.clone());
     let mut files = Files::of(&Outline::kept(&certain, true)?, &mut names, old.all())?.private;
     files.retain(|file| !in_doubt.contains(file));
     Ok(files)

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::Write as _;
 
 use anyhow::{Context as _, Error, Result, bail};
-use front::course::listed_entries;
+use front::course::{KEPT_FROM_GIT, item_in, listed_entries};
 use front::project::Project;
 use notes::problem::Problem;
 
@@ -25,6 +25,14 @@ pub fn create_pages(project: &Project) -> Result<()> {
             let what = format!("there is no page src/{page}: correct its path, or create it");
             bail!(Problem::at("src/SUMMARY.md", entry.line, what));
         }
+        // Once it is committed, an empty page would overwrite the real one in the clone that has it.
+        if is_in_last_commit(project, &page)? {
+            let what = format!(
+                "there is no page src/{page}, although the last commit lists it: restore or create it, or remove this line. \
+                 If it is a private page of another clone, commit {KEPT_FROM_GIT} there"
+            );
+            bail!(Problem::at("src/SUMMARY.md", entry.line, what));
+        }
         let file = project.src().join(&page);
         fs::create_dir_all(file.with_file_name(""))
             .and_then(|()| File::create_new(&file))
@@ -33,6 +41,12 @@ pub fn create_pages(project: &Project) -> Result<()> {
         eprintln!("note: created src/{page}, which line {} of SUMMARY.md lists", entry.line);
     }
     Ok(())
+}
+
+/// Returns whether SUMMARY.md has listed a page since the last commit, or longer.
+fn is_in_last_commit(project: &Project, page: &str) -> Result<bool> {
+    let summary = git::last_committed(&project.src(), "SUMMARY.md")?;
+    Ok(summary.lines().any(|line| item_in(line).flatten().is_some_and(|listed| listed == page)))
 }
 
 fn is_private(project: &Project, page: &str) -> Result<bool> {

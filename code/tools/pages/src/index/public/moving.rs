@@ -62,7 +62,7 @@ pub fn move_files(project: &Project, named: &BTreeSet<String>) -> Result<Vec<Str
         HeldBack::read(project.root())?.write(project)?;
     }
     let kept = marked::keep_from_git(project);
-    report.extend(kept.unwrap_or_else(|error| Some(format!("warning: {error:#}"))));
+    report.extend(kept.unwrap_or_else(|error| vec![format!("warning: {error:#}")]));
     report.push(format!(
         "Git ignores src/{PRIVATE_FOLDER}, so keep a backup of it. Earlier commits keep the text that they have."
     ));
@@ -104,7 +104,7 @@ fn with_their_files(project: &Project, named: &BTreeSet<String>) -> Result<BTree
     }
     let all_pages = Publication::readable_own_pages(project)?.with_pages(other_private_pages);
     let private_files = |pages: &BTreeSet<String>| {
-        let others = all_pages.without_pages(all_pages.left_out() | pages);
+        let others = all_pages.without_pages(pages.clone());
         let record = HeldBack { paths: pages.iter().cloned().collect(), ..HeldBack::default() };
         let mut names = Names::with_record(project.root(), record);
         anyhow::Ok(Files::of(&Outline::read(&others, true)?, &mut names, &[].into())?.private)

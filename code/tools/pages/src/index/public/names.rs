@@ -58,7 +58,7 @@ impl Names {
     }
 
     /// Returns whether a file has no reason to be private, and does not go with a private page either.
-    pub(super) fn is_public(&mut self, name: &str) -> Result<bool> {
+    pub(crate) fn is_public(&mut self, name: &str) -> Result<bool> {
         let file = name.strip_prefix("src/").unwrap_or(name);
         Ok(self.reason(name)?.is_none()
             && self.stored.as_ref().is_some_and(|(_, marked)| marked.entry_for(file).is_none()))
