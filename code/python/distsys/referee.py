@@ -116,7 +116,7 @@ class Referee:
             if kind == wanted and length <= ROOM:
                 return self.guest.stdout.read(length)
         self.guest.kill()
-        self.said = {"error": f"a process of the grader has ended with status {self.guest.wait()}"}
+        self.said = {"error": f"the process of the submitted code has ended with status {self.guest.wait()}"}
         return b""
 
 
