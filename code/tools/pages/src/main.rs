@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use anyhow::Error;
 use front::project::Project;
 use pages::index::public::moving;
-use pages::output::{exercise, preprocess};
+use pages::output::{exercise, exercise_index, preprocess};
 
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args_os().skip(1).collect();
@@ -16,9 +16,11 @@ fn main() -> ExitCode {
         Some((command, rest)) if command == "exercise" => {
             project().and_then(|project| exercise::run(&project, rest))
         }
-        Some((command, rest)) if command == "private" => {
-            project().and_then(|project| moving::run(&project, rest))
-        }
+        Some((command, rest)) if command == "private" => project().and_then(|project| {
+            moving::run(&project, rest)?;
+            exercise_index::renew(&project);
+            Ok(())
+        }),
         Some((command, [])) if command == preprocess::titles::ARGUMENT => {
             project().and_then(|project| preprocess::titles::run(&project))
         }

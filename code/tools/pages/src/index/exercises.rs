@@ -239,6 +239,12 @@ impl<'a> Exercises<'a> {
         self.folders.pages_of_sources.get(&self.project().root().join(file)).map(String::as_str)
     }
 
+    /// Returns whether a file is a test that belongs to a public page because of the code that it imports.
+    pub(crate) fn tests_public_code(&self, file: &str) -> bool {
+        self.folders.private_by_default.contains(&self.project().root().join(file))
+            && self.page_of(file).is_some_and(|page| self.folders.is_public(page))
+    }
+
     /// Returns the page below `src/` to which the library around a file belongs.
     pub(crate) fn page_of_library(&self, file: &str) -> Option<&str> {
         let file = self.project().root().join(file);

@@ -52,7 +52,7 @@ impl Files {
             return Ok(Self::default());
         }
         let users = Users::of(outline, &pages, names)?;
-        let code = users.code(names, &files)?;
+        let code = users.code(names, &files, before)?;
         let Uses { public, private: of_private_text, included, .. } = &users.uses;
         files.retain(|file| {
             let name = format!("src/{file}");
@@ -128,13 +128,17 @@ impl<'a> Users<'a> {
         Ok(Self { exercises: Exercises::of(outline), uses, private_pages, private_folders })
     }
 
-    /// Returns the code of the public pages, given the owner's `files`.
-    fn code(&self, names: &mut Names, files: &[String]) -> Result<Code> {
+    /// Returns the code of the public pages, given the owner's `files`, and those that were private `before`.
+    fn code(&self, names: &mut Names, files: &[String], before: &BTreeSet<String>) -> Result<Code> {
         let mut candidates = BTreeSet::new();
         for file in files {
             let name = format!("src/{file}");
-            if self.exercises.page_of(&name).is_some()
-                && (self.uses.public.contains(&name) || !self.is_private(file))
+            let Some(page) = self.exercises.page_of(&name) else { continue };
+            // Lying beside a public page releases no file, unless that page has just been released itself.
+            let stays_private = before.contains(file)
+                && !before.contains(page)
+                && !self.exercises.tests_public_code(&name);
+            if (self.uses.public.contains(&name) || !self.is_private(file) && !stays_private)
                 && names.reason(&name)?.is_none()
             {
                 candidates.insert(name);

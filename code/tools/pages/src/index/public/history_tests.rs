@@ -223,6 +223,8 @@ fn a_public_page_s_test_is_committed_and_each_file_that_is_not_is_named_once() {
     ] {
         notebook.write(name, text);
     }
+    // An earlier release has kept this test from git.
+    notebook.write("own/private/marked.txt", "n/test_rumour.py\n");
     let said = notebook.build().unwrap();
     assert!(
         said.contains("src/n/later.rs, src/n/marks.py, src/n/test_marks.py, src/n/worries.md."),
@@ -277,6 +279,10 @@ fn listing_a_page_creates_it_unless_it_is_private() {
     assert_eq!(Inventory::of(&notebook.project().src(), "").pages, ["mine/new.md"]);
     assert_eq!(listed_pages(notebook.project()).unwrap(), ["mine/new.md"]);
 
+    notebook.write("src/marked.md", "Another text");
+    assert!(notebook.build().unwrap_err().to_string().contains("rename this page"));
+    fs::remove_file(notebook.project().src().join("marked.md")).unwrap();
+
     // Another clone may have this page, and keep it from git.
     fs::remove_file(notebook.project().src().join("mine/new.md")).unwrap();
     notebook.commit();
@@ -301,6 +307,8 @@ fn the_table_of_exercises_has_nothing_private_and_a_released_file_is_named() {
     notebook.commit();
     notebook.assert_no_commit_has_a_secret();
 
+    fs::remove_file(notebook.project().src().join("n/try.md")).unwrap();
+    assert_eq!(notebook.build().unwrap(), "", "no public page uses the program yet");
     notebook.write("src/n/README.md", "[It](SECRET.py)");
     assert!(notebook.build().unwrap().ends_with("one uses them: src/n/SECRET.py."));
 }

@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Error, Result, ensure};
 use front::course::{KEPT_FROM_GIT, PRIVATE_FOLDER, absent_pages, is_of_the_course, listed_pages};
 use front::project::Project;
 use shell::update;
 
 use super::held_back::{HeldBack, write_private};
+use super::history::Committed;
 use super::rules::{OF_BUILDS, Paths};
 use super::{
     Files, Inventory, Names, Publication, Reason, doubts, exposed, folder, says_it_is_private,
@@ -49,6 +50,7 @@ pub fn keep_from_git(project: &Project) -> Result<Vec<String>> {
     let files = if has_nothing { Ok(BTreeSet::new()) } else { private_files(project, &before) };
     let mut new: Paths = pages.iter().chain(&of_tools).cloned().collect();
     new.extend(files.as_ref().unwrap_or(before.all()).iter().cloned());
+    let taken = refuse_taken_paths(project, &old, &new);
     let mut notes = Vec::new();
     if !new.all().is_empty() || !old.all().is_empty() {
         // The record always covers our rules, or one of them would be taken for the owner's.
@@ -62,9 +64,26 @@ pub fn keep_from_git(project: &Project) -> Result<Vec<String>> {
         let released: Vec<_> = old.all().difference(new.all()).filter(is_news).cloned().collect();
         notes = changes(&kept, &released);
     }
+    taken?;
     note_listed(project, pages)?;
     exposed::refuse_loss(project)?;
     files.map(|_| notes)
+}
+
+/// Fails if a new public page has the path of one that another clone keeps from git. A pull would overwrite that one.
+fn refuse_taken_paths(project: &Project, old: &Paths, new: &Paths) -> Result<()> {
+    let record = text_in(&project.root().join(KEPT_FROM_GIT)).unwrap_or_default();
+    let mut names = Names::new(project.root());
+    for page in record.lines().map(String::from).filter(|page| project.src().join(page).is_file()) {
+        let is_private_here = old.entry_for(&page).or(new.entry_for(&page)).is_some()
+            || names.reason(&format!("src/{page}"))?.is_some();
+        ensure!(
+            is_private_here || Committed::among(&project.src(), [&page])?.has(&page),
+            "{KEPT_FROM_GIT} names src/{page} as a private page, which a pull of this one would overwrite in another clone: \
+             rename this page, or remove that line if no other clone has it"
+        );
+    }
+    Ok(())
 }
 
 fn changes(kept: &[String], released: &[String]) -> Vec<String> {
