@@ -133,8 +133,9 @@ impl Drop for Hosts {
     }
 }
 
+#[needs::tools(namespaces)]
 #[test]
-#[ignore = "needs --thorough and network namespaces"]
+#[ignore = "slow"]
 fn three_hosts_go_on_without_one_link() {
     let mut hosts = Hosts::new().unwrap();
     let folder = Folder::new("hosts");

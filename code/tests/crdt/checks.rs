@@ -78,7 +78,7 @@ fn edits() -> Vec<(NodeId, Edit)> {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn texts_and_sequences_converge_in_every_order() {
     // A hundred thousand states each.
     let text = Text::new().over(Causal::new(2).over(unfailing(2)));

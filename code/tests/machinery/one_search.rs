@@ -18,7 +18,7 @@ fn found(scenario: &Scenario) -> Option<(Method, Run)> {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn every_algorithm_of_the_course_withstands_the_search() {
     let failure = |scenario: &Scenario| {
         let (method, run) = found(scenario)?;
@@ -32,7 +32,7 @@ fn every_algorithm_of_the_course_withstands_the_search() {
 
 /// The topic's test also replays a stored run of each mutant of `zoo::TOPICS`. These others have none.
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn the_mistakes_without_a_stored_run_fail_the_search_or_the_grader() {
     let mutants: Vec<_> =
         Topic::UNMET.iter().chain(UNSEEN).flat_map(|topic| topic.mutants).collect();

@@ -69,7 +69,7 @@ fn no_correct_solution_ranks_below_a_broken_one() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn the_ranking_holds_at_each_scale_of_timers() {
     let mut wrong = Vec::new();
     // The others are at a limit already.

@@ -249,7 +249,7 @@ fn reports_on_some_mistakes_are_true() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn reports_on_all_other_mistakes_are_true() {
     check_solutions(false);
 }
@@ -257,7 +257,7 @@ fn reports_on_all_other_mistakes_are_true() {
 /// Takes the failures from the file that the tests of the zoo keep up to date.
 #[test]
 #[cfg(feature = "requirements")]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn reports_on_the_zoo_are_true() {
     #[derive(serde::Deserialize)]
     struct Found {

@@ -49,7 +49,7 @@ fn named(name: &str) -> (&'static Template, Scenario) {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn hard_mistakes_are_rejected_from_nine_of_ten_seeds() {
     let mistakes = [
         "raft/ticks/pre-vote-erases-vote",

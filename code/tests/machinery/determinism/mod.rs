@@ -64,7 +64,7 @@ fn sampled_runs_have_the_pinned_hashes() {
 
 /// Another process wrote the golden file too, so this test only finds differences that are rare.
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn hash_of_every_run_is_the_same_in_another_process() {
     // In another process, memory has other addresses and hash maps have other orders.
     let test = "determinism::sampled_runs_have_the_pinned_hashes";

@@ -83,8 +83,8 @@ pub(crate) fn test_with(
     Some((output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned()))
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     let root = notebook("chapters");
     let (passes, said) = test(&root, &["--chapter", "Good"]).unwrap();
@@ -101,8 +101,8 @@ fn one_chapter_is_tested_by_itself_and_a_failure_names_page_and_line() {
     assert_eq!(said.matches("fails its test").count(), 2, "{said}");
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn an_owner_s_page_gets_their_crate_their_edition_and_their_search_path() {
     let root = notebook("own-chapter");
     let mut rustc = front::project::Project::rustc();
@@ -125,8 +125,8 @@ fn an_owner_s_page_gets_their_crate_their_edition_and_their_search_path() {
     assert!(passes, "the broken crate fails a page that does not use it: {said}");
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_forgotten_language_or_mod_or_closing_mark_gets_advice() {
     let root = notebook("forgotten");
     fs::write(root.join("code/my_code/src/extra.rs"), "#[test] fn it() { panic!() }").unwrap();
@@ -141,8 +141,8 @@ fn a_forgotten_language_or_mod_or_closing_mark_gets_advice() {
     }
 }
 
+#[needs::tools(mdbook, python)]
 #[test]
-#[ignore = "needs mdBook and Python"]
 fn an_owner_s_python_is_tested_with_its_page_until_it_has_passed() {
     let root = notebook("python");
     fs::write(root.join("src/mine.md"), "# Mine\n\n{{#run ex24/main.py 2}}\n").unwrap();
@@ -167,8 +167,8 @@ fn an_owner_s_python_is_tested_with_its_page_until_it_has_passed() {
     assert!(!passes && said.contains(cause) && said.contains("Traceback"), "{said}");
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_block_without_a_language_is_text_only_in_a_newly_imported_folder() {
     let root = notebook("plain");
     fs::create_dir_all(root.join("src/v")).and_then(|()| fs::create_dir(root.join("own"))).unwrap();

@@ -65,8 +65,8 @@ fn each_fails(root: &Path, mistakes: &[(&str, &str, &str)]) {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_pass_is_remembered_until_its_code_changes_or_all_tests_are_asked_for() {
     let root = tested_notebook("remembering");
     fs::write(root.join("src/own.md"), format!("More prose.\n\n{OWN_PAGE}")).unwrap();
@@ -74,8 +74,9 @@ fn a_pass_is_remembered_until_its_code_changes_or_all_tests_are_asked_for() {
     assert!(!expect(true, &root, &[("DISTSYS_FRESH", "1")]).contains("remembered"));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook and --thorough"]
+#[ignore = "slow"]
 fn each_kind_of_input_turns_a_remembered_pass_red() {
     let root = tested_notebook("remembering-inputs");
     each_fails(

@@ -501,7 +501,7 @@ fn a_hundred_megabytes_of_output_are_cut_off() {
 }
 
 #[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
+#[cfg(target_os = "linux")]
 fn a_program_that_takes_too_much_memory_is_stopped() {
     // Without a limit, the second program would fill the memory of the machine.
     assert_eq!(std::env::consts::OS, "linux", "memory is limited only on Linux");

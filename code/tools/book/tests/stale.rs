@@ -241,8 +241,8 @@ fn toggle(settings: &mut Settings, (name, value): (&'static str, &'static str)) 
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn sampled_edits_and_accidents_leave_no_stale_page() {
     let number = |name| std::env::var(name).map_or(1, |it| it.parse().unwrap());
     let mut state: u64 = number("DISTSYS_SEED");
@@ -294,8 +294,8 @@ fn sampled_edits_and_accidents_leave_no_stale_page() {
     assert!(effects * 4 >= sample.len() * 3, "only {effects} edits have changed the site");
 }
 
+#[needs::tools(mdbook, python)]
 #[test]
-#[ignore = "needs mdBook and Python"]
 fn a_program_that_fails_with_another_variable_fails_the_build() {
     let notebook = Notebook::new();
     let nodes = r#"std::env::var("NODES").unwrap()"#;
@@ -312,8 +312,8 @@ fn a_program_that_fails_with_another_variable_fails_the_build() {
     }
 }
 
+#[needs::tools(mdbook, python)]
 #[test]
-#[ignore = "needs mdBook and Python"]
 fn a_build_shows_what_a_program_prints_now_whichever_file_it_reads() {
     let notebook = Notebook::new();
     let program =
@@ -328,8 +328,8 @@ fn a_build_shows_what_a_program_prints_now_whichever_file_it_reads() {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_build_fails_for_as_long_as_an_included_file_is_missing() {
     let notebook = Notebook::new();
     fs::write(notebook.path("src/SUMMARY.md"), "- [A](n/a.md)\n").unwrap();
@@ -342,8 +342,8 @@ fn a_build_fails_for_as_long_as_an_included_file_is_missing() {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_comment_in_a_list_of_the_summary_drops_no_page() {
     let notebook = Notebook::new();
     let summary = "- [A](n/a.md)\n    - [B](n/b.md)\n<!-- - [R](n/run.md) -->\n    - [C](n/c.md)\n";
@@ -355,8 +355,8 @@ fn a_comment_in_a_list_of_the_summary_drops_no_page() {
     );
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_build_with_solutions_waits_while_one_without_is_rendered() {
     let (notebook, hidden) = (Notebook::new(), Settings::from([HIDDEN]));
     // mdBook waits for the end of the preprocessor's output, which a second process holds open.

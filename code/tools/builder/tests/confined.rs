@@ -53,8 +53,8 @@ fn text_of(file: impl AsRef<Path>) -> String {
     fs::read_to_string(shell::package_folder().join(file)).unwrap()
 }
 
+#[needs::tools(wasmtime)]
 #[test]
-#[ignore = "needs wasmtime and Landlock"]
 fn python_reaches_only_its_own_folder_unless_the_machine_is_disposable() {
     let (teacher, server) = (Teacher::new(), TcpListener::bind("127.0.0.1:0").unwrap());
     let (file, port) = (teacher.file(), server.local_addr().unwrap().port());
@@ -115,8 +115,8 @@ fn row<'a>(said: &'a str, student: &str) -> &'a str {
     said.lines().find(|line| line.contains(&format!("] {student}: "))).unwrap()
 }
 
+#[needs::tools(wasmtime)]
 #[test]
-#[ignore = "needs wasmtime and Landlock"]
 fn python_cannot_write_its_own_marks() {
     const FILES: &str = r#"
 grader = open(f"/proc/{os.getppid()}/stat").read().rsplit(")")[-1].split()[1]
@@ -150,8 +150,8 @@ distsys.grader.Grader.judge = judge"#;
     }
 }
 
+#[needs::tools(wasmtime)]
 #[test]
-#[ignore = "needs wasmtime and Landlock"]
 fn each_limit_stops_a_submission_with_a_note() {
     let many_files = "for name in range(11): open(f'{name}.log', 'w').truncate(10 << 20)";
     let deleted = "import tempfile\nfiles = [tempfile.TemporaryFile() for _ in range(11)]\n\
@@ -177,8 +177,8 @@ fn each_limit_stops_a_submission_with_a_note() {
     assert!(!left.iter().any(|(file, ..)| file.ends_with("0.log")));
 }
 
+#[needs::tools(wasmtime)]
 #[test]
-#[ignore = "needs wasmtime and Landlock"]
 fn the_teacher_marks_a_submission_that_evades_a_large_run() {
     let solution = text_of("../../python/projects/fifo-link/solution.py");
     let floods = "+= 1\n        for _ in range(self.last_sent[to] // 500 * 30_000): self.store('sent', 1)\n        self.send";
@@ -189,7 +189,7 @@ fn the_teacher_marks_a_submission_that_evades_a_large_run() {
 }
 
 #[test]
-#[ignore = "needs --thorough and Landlock"]
+#[ignore = "slow"]
 fn rust_reaches_neither_its_marks_nor_another_file() {
     let teacher = Teacher::new();
     let (file, correct) = (teacher.file(), text_of("tests/class/a-correct/lib.rs"));

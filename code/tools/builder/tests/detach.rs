@@ -91,8 +91,8 @@ impl Machine {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_clone_passes_its_tests_without_the_notebook_s_folder() {
     let machine = Machine::new();
     machine.write("mine/target/large", "");
@@ -105,9 +105,9 @@ fn a_clone_passes_its_tests_without_the_notebook_s_folder() {
     machine.run(env!("CARGO"), "elsewhere", "test --locked --test grade").unwrap();
 }
 
+#[needs::tools(git)]
 #[test]
 #[cfg(unix)]
-#[ignore = "needs git"]
 fn a_notebook_in_a_home_folder_is_fetched_with_the_builder_s_ssh_settings() {
     let machine = Machine::new();
     // This stand-in for ssh runs the server's command here. Only the git program knows of it.
@@ -125,8 +125,8 @@ fn a_notebook_in_a_home_folder_is_fetched_with_the_builder_s_ssh_settings() {
     machine.run(env!("CARGO"), "elsewhere", "fetch --locked").unwrap();
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_workflow_saves_its_cache_before_the_grading_can_fail() {
     let machine = Machine::new();
     machine.detach("mine").unwrap();
@@ -141,8 +141,8 @@ fn the_workflow_saves_its_cache_before_the_grading_can_fail() {
     assert_eq!(restore["with"]["path"], save["with"]["path"]);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_pin_is_the_newest_shared_commit_and_moves_only_on_request() {
     let machine = Machine::new();
     let shared = machine.git("notebook", "rev-parse HEAD");
@@ -159,8 +159,8 @@ fn the_pin_is_the_newest_shared_commit_and_moves_only_on_request() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_copy_from_an_archive_needs_the_url() {
     let machine = Machine::new();
     fs::rename(machine.path("notebook/.git"), machine.path("gone")).unwrap();
@@ -171,8 +171,8 @@ fn a_copy_from_an_archive_needs_the_url() {
     assert!(machine.is_pinned_to(&tip));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn an_existing_repository_keeps_its_history_and_its_files() {
     let machine = Machine::new();
     machine.write(WORKFLOW, "# Mine.");
@@ -184,8 +184,8 @@ fn an_existing_repository_keeps_its_history_and_its_files() {
     assert_eq!(machine.git("mine", "diff --name-only"), "Cargo.toml\nown/Cargo.toml");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_builder_is_told_what_remains_to_be_done() {
     let machine = Machine::new();
     machine.write("gitconfig", "[user]\nuseConfigOnly = true\n");
@@ -197,8 +197,8 @@ fn the_builder_is_told_what_remains_to_be_done() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_failure_names_its_cause_and_changes_nothing() {
     let machine = Machine::new();
     let before = machine.read("mine/Cargo.toml");

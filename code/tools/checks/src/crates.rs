@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::Instant;
 
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::Project;
@@ -16,7 +15,6 @@ use snippets::externs::{Externs, artifacts};
 use snippets::passes::{Key, Passes};
 
 use crate::edits::Edits;
-use crate::needs;
 use crate::parts::Part;
 use crate::report::{Report, Skip};
 
@@ -30,8 +28,8 @@ const EVENTS_FOR_DESIGNS: &str = "5000";
 
 const NOT_STARTED: &str = "cannot start the tests";
 
-/// The number of seconds from which a program's time is printed, so that a log shows what has made a run slow.
-const SLOW: u64 = 60;
+/// The reason with which a test is ignored if only a thorough run has the time for it.
+const SLOW: &str = "slow";
 
 /// A program of tests, as cargo built it.
 #[derive(Debug, PartialEq, Eq)]
@@ -212,11 +210,7 @@ impl Compiled {
         eprintln!("     Testing {} programs", programs.len());
         let progress = shell::Progress::new("test programs", programs.len() as u64);
         let run = |program: Program| {
-            let start = Instant::now();
             let report = program.test(mode, &variables, passes);
-            if let seconds @ SLOW.. = start.elapsed().as_secs() {
-                eprintln!("{} took {seconds} s", program.file.display());
-            }
             progress.advance();
             report
         };
@@ -232,14 +226,20 @@ impl Compiled {
     }
 }
 
-/// Runs the tests of one program, and then the ignored ones whose needs are met.
+/// Runs the tests of one program, and in a thorough run also its slow ones.
 fn run_all(mode: Mode, run: impl Fn(&[&str]) -> io::Result<Output>) -> io::Result<Report> {
     let mut report = Report::of(&run(&[])?);
     for Skip { test, reason } in std::mem::take(&mut report.skipped) {
-        match needs::obstacle(&reason, mode) {
-            Some(reason) => report.skipped.push(Skip { test, reason }),
-            None => report.add(Report::of(&run(&["--ignored", "--exact", &test])?)),
-        }
+        let reason = match reason.as_str() {
+            SLOW if mode == Mode::Thorough => {
+                report.add(Report::of(&run(&["--ignored", "--exact", &test])?));
+                continue;
+            }
+            SLOW => "it is slow, and needs --thorough".into(),
+            "" => "it is marked #[ignore]".into(),
+            _ => reason,
+        };
+        report.skipped.push(Skip { test, reason });
     }
     Ok(report)
 }
@@ -411,10 +411,10 @@ mod tests {
     }
 
     #[test]
-    fn an_ignored_test_is_run_if_it_can_be_and_skipped_if_not() {
+    fn only_a_thorough_run_has_the_slow_tests_and_none_has_those_that_lack_a_tool() {
         let program = |arguments: &[&str]| {
             let stdout = match arguments {
-                [] => "test a ... ok\ntest b ... ignored, needs --thorough\n",
+                [] => "test a ... ok\ntest b ... ignored, slow\ntest c ... ignored, needs git\n",
                 ["--ignored", "--exact", "b"] => "test b ... ok\n",
                 _ => panic!("{arguments:?}"),
             };
@@ -427,6 +427,6 @@ mod tests {
         let quick = run_all(Mode::Quick, program).unwrap();
         assert_eq!((quick.passed, &*quick.skipped[0].test), (vec!["a".to_owned()], "b"));
         let thorough = run_all(Mode::Thorough, program).unwrap();
-        assert_eq!((thorough.passed.len(), thorough.skipped.len()), (2, 0));
+        assert_eq!((thorough.passed.len(), thorough.skipped.len()), (2, 1));
     }
 }

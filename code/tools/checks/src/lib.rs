@@ -6,7 +6,6 @@ mod crates;
 pub mod downloads;
 mod edits;
 mod modules;
-mod needs;
 mod parts;
 pub mod rendered;
 mod report;

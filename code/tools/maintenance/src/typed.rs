@@ -65,7 +65,7 @@ fn typed(code: &str, old: &str, new: &str) -> String {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn each_mistake_that_a_lesson_names_fails_and_each_harness_rejects_one() {
     let notebook = Notebook::read();
     let zoo = Zoo::read(&notebook.project).unwrap();
@@ -125,7 +125,7 @@ fn is_without_scenario(main: &str) -> bool {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn each_program_without_a_scenario_rejects_its_mistakes() {
     let notebook = Notebook::read();
     side_by_side(OTHER_MISTAKES.to_vec(), |(file, old, new)| {
@@ -137,7 +137,7 @@ fn each_program_without_a_scenario_rejects_its_mistakes() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn each_starter_fails_and_another_design_passes() {
     let notebook = Notebook::read();
     let exercises: Vec<_> = notebook.editors.iter().filter(|it| it.starter.is_some()).collect();
@@ -153,7 +153,7 @@ fn each_starter_fails_and_another_design_passes() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn mistakes_that_need_a_single_crash_or_a_long_doubt_fail() {
     let notebook = Notebook::read();
     let mistakes = vec![

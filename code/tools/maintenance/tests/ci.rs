@@ -46,8 +46,8 @@ fn checks_in(output: &str) -> Vec<&str> {
     output.lines().filter_map(|line| line.strip_prefix("ran ")).collect()
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_tiers_run_every_check_once_and_the_stamps_come_first() {
     let repository = repository("");
     let defined = shell(&repository, "source .ci/checks; compgen -A function check_").1;
@@ -66,8 +66,8 @@ fn the_tiers_run_every_check_once_and_the_stamps_come_first() {
     assert!(!shell(&repository, ".ci/run python-lint").0);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_closing_lines_name_what_is_stale_skipped_or_has_failed() {
     let repository = repository(
         "check_stamps() { echo 'stale module: why'; }\ncheck_book() { echo '2 passed, 0 failed'; }\n\
@@ -83,8 +83,8 @@ fn the_closing_lines_name_what_is_stale_skipped_or_has_failed() {
     assert!(passes && said.contains("\n\nstale module: why\n"), "{said}");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_program_that_does_nothing_fails_its_check() {
     assert!(!shell(&repository("in_code() { :; }\n"), ".ci/run format").0);
     let repository = repository("node() { echo $SAYS; }\ncheck_browser() { in_browser a.mjs; }\n");
@@ -96,8 +96,8 @@ fn a_program_that_does_nothing_fails_its_check() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
     let repository = repository("");
     for (change, first_check) in [
@@ -115,8 +115,8 @@ fn a_pull_request_gets_the_checks_of_the_code_unless_it_changes_only_notes() {
     assert_eq!(shell(&repository, ".ci/pull-request no-such-commit"), (false, String::new()));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn mdbook_is_installed_in_the_version_of_the_lock_file() {
     let repository = repository("");
     let lock = repository.project().code().join("Cargo.lock");

@@ -163,8 +163,8 @@ mod tests {
         Ok(fs::read_to_string(folder.join("a")).unwrap())
     }
 
+    #[needs::tools(curl)]
     #[test]
-    #[ignore = "needs curl"]
     fn a_download_that_is_refused_cut_off_or_wrong_is_tried_three_times() {
         let busy = "503 Busy\r\nContent-Length: 0\r\n\r\n";
         let cut_off = "200 OK\r\nContent-Length: 5\r\n\r\nwh";

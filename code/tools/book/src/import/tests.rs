@@ -81,8 +81,8 @@ fn a_second_import_keeps_what_the_owner_has_arranged() {
     assert_eq!(import(&fixture, "src/n").1, wanted.replace('\n', "\r\n"));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_folder_from_outside_is_copied_and_no_edit_is_replaced() {
     let fixture = notebook(&[("vault/a.md", "![](.assets/p.png)"), ("vault/.assets/p.png", "")]);
     commits::git(&fixture, "init --quiet vault");

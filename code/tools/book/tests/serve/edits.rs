@@ -132,7 +132,7 @@ fn a_mistake_in_paxos_has_the_lesson_s_names_and_lines_and_can_be_taken_over() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn paxos_and_the_leases_get_requests_that_their_workloads_lack() {
     let stores_ballot = "self.saved.ballot = b;\n        ctx.store(self.saved);";
     let keeps_promise = "(self.promised, self.accepted) = (b, Some((b, value)));";
@@ -298,7 +298,7 @@ fn every_harness_with_a_scenario_has_a_thorough_judge() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn the_judge_starts_on_every_unedited_algorithm_which_can_be_taken_over() {
     for program in programs_with_a_judge() {
         let edit = Edit::of_file(program.files[0].path.clone(), None, &[]);
@@ -309,7 +309,7 @@ fn the_judge_starts_on_every_unedited_algorithm_which_can_be_taken_over() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn another_design_of_each_exercise_passes() {
     for (harness, design) in [
         ("abd", "abd"),
@@ -325,7 +325,7 @@ fn another_design_of_each_exercise_passes() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn verdicts_depend_neither_on_timeouts_nor_on_hand_made_runs() {
     const ELECTION: &str = "500 * MILLIS..1_000 * MILLIS";
     let heartbeat = ("200 * MILLIS..200 * MILLIS + 1", "50 * MILLIS..50 * MILLIS + 1");
@@ -347,7 +347,7 @@ fn verdicts_depend_neither_on_timeouts_nor_on_hand_made_runs() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn a_detector_may_learn_slowly_but_must_keep_learning() {
     for growth in ["growth: period / 10", "growth: period / 100"] {
         Edit::of("failure_detector", &[("growth: period / 2", growth)]).expect("holds", "");

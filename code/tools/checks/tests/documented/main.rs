@@ -67,8 +67,8 @@ fn run(command: &mut Command) -> String {
     said
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases and --thorough"]
 fn the_snippets_of_the_pages_compile() {
     let pages = Page::all(&RELEASE).unwrap();
     let mut snippets: Vec<Snippet> =
@@ -81,8 +81,8 @@ fn the_snippets_of_the_pages_compile() {
     assert!(outcome.passed > 100, "only {} snippets were compiled", outcome.passed);
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases and --thorough"]
 fn the_examples_and_the_harnesses_compile() {
     // A harness names an algorithm by its path, which must lead to today's file.
     let code = tempfile::tempdir().unwrap();

@@ -84,8 +84,8 @@ fn declared_in(line: &str) -> Option<String> {
     Some(if is_field { format!(".{name}") } else { name.to_owned() })
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases and --thorough"]
 fn the_names_in_the_docs_are_still_public() {
     let mut docs = files_below(&RELEASE.src(), "md").unwrap();
     docs.extend(files_below(&PROJECTS, "md").unwrap());

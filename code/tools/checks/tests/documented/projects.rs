@@ -30,8 +30,8 @@ fn adopt(project: &Path) -> toml::Value {
     profiles
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases and --thorough"]
 fn the_projects_of_all_templates_compile() {
     let projects = fs::read_dir(&*PROJECTS).unwrap().map(|entry| entry.unwrap().path());
     let projects: Vec<_> = projects.collect();

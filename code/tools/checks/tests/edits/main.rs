@@ -131,7 +131,7 @@ const SUBTLE: [[&str; 3]; 4] = [
 ];
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn a_subtle_mistake_fails_its_topic_and_no_other() {
     let _turn = TURN.lock();
     let copy = Copy::new();
@@ -146,7 +146,7 @@ fn a_subtle_mistake_fails_its_topic_and_no_other() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_test() {
     let _turn = TURN.lock();
     let (copy, seed) = (Copy::new(), env::var("DISTSYS_EDITS").map_or(1, |it| it.parse().unwrap()));

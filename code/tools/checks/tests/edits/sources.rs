@@ -134,7 +134,7 @@ fn runs(copy: &Copy) -> Vec<Vec<String>> {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn no_recording_runs_a_file_that_the_map_does_not_give_it() {
     let (_turn, copy) = (TURN.lock(), Copy::new());
     let (project, runs) = (copy.0.project(), runs(&copy));

@@ -59,8 +59,8 @@ fn a_rebuild_writes_only_the_scripts_that_change_and_deletes_only_its_own() {
     assert!(folder.join("known.js").exists());
 }
 
+#[needs::tools(node)]
 #[test]
-#[ignore = "needs Node"]
 fn the_scripts_of_the_pages_unpack_each_module_to_its_bytes() {
     let fixture = Fixture::new(&[]);
     let (folder, modules) = (folder(fixture.project()), two_chapters());

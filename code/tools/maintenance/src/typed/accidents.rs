@@ -21,7 +21,7 @@ const ACCIDENTS: [(&str, &str); 8] = [
 ];
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn each_accident_names_its_event_and_keeps_what_was_printed() {
     let notebook = Notebook::read();
     let code = notebook.program("code/harnesses/examples/ring_election.rs", None).joined();

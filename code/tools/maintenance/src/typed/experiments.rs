@@ -58,7 +58,7 @@ fn each_answer_and_each_try_it_has_an_experiment() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn each_suggested_edit_prints_what_its_page_promises() {
     let notebook = Notebook::read();
     let programs = programs(&notebook.project);

@@ -5,7 +5,7 @@ use crate::stale::patches::CorrectEdit;
 use checks::side_by_side;
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn the_quick_runs_accept_correct_edits() {
     let notebook = Notebook::read();
     let rejected = side_by_side(CorrectEdit::all(&notebook.project).unwrap(), |edit| {

@@ -123,8 +123,8 @@ fn output_of(command: &mut Command) -> String {
     out.into_owned()
 }
 
+#[needs::tools(git, mdbook)]
 #[test]
-#[ignore = "needs git and mdBook"]
 fn an_owner_s_commit_merges_with_a_newer_notebook_and_builds() {
     let notebook = Repository::new();
     notebook.bless_and_commit();
@@ -170,8 +170,8 @@ fn an_owner_s_commit_merges_with_a_newer_notebook_and_builds() {
     assert_eq!(notebook.git(&["status", "--porcelain"]), "");
 }
 
+#[needs::tools(git, mdbook)]
 #[test]
-#[ignore = "needs git and mdBook"]
 fn both_sides_may_add_a_dependency() {
     let notebook = Repository::new();
     let cargo = |command: &str, arguments: &[&str]| {

@@ -46,8 +46,8 @@ fn then_and_now(clone: &Repository, file: &str) -> [String; 2] {
     [then, String::from_utf8_lossy(&now).into_owned()].map(|text| text.replace('\r', ""))
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases"]
 fn the_lines_that_owners_edit_and_their_neighbours_are_those_of_the_last_release() {
     let clone = cloned();
     let [then, now] = then_and_now(&clone, SUMMARY);
@@ -69,8 +69,8 @@ fn the_lines_that_owners_edit_and_their_neighbours_are_those_of_the_last_release
     }
 }
 
+#[needs::tools(releases)]
 #[test]
-#[ignore = "needs the releases"]
 fn the_fixtures_and_the_owner_s_files_are_those_of_the_last_release() {
     let (clone, project) = (cloned(), Project::find().unwrap());
     let listed =
@@ -102,8 +102,9 @@ fn work_as_an_owner(fork: &Repository, leaves_a_blank_line: bool) {
     fork.git(&["commit", "--message=My notes"]);
 }
 
+#[needs::tools(releases, mdbook)]
 #[test]
-#[ignore = "needs the releases and mdBook and --thorough"]
+#[ignore = "slow"]
 fn a_fork_of_the_last_release_merges_and_builds() {
     let (fork, release) = (cloned(), last_release());
     fork.git(&["checkout", "--force", "-b", "newer", &release]);

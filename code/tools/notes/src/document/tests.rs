@@ -35,8 +35,8 @@ fn headings_get_the_ids_that_mdbook_gives_them() {
     assert_eq!(Document::of(text).ids(), ids);
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn random_headings_get_the_ids_of_stock_mdbook() {
     let pieces = ["a", "É", " ", "?", "-1", "`b`", "*c* ", "--", "&amp;"];
     let heading = |seed| format!("## !{}\n\n", stock::shuffled(&pieces, 2, seed));

@@ -98,8 +98,8 @@ fn an_escaped_include_is_none() {
     assert!(is_include("{{#include x.rs:y}}"));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn random_pages_expand_as_in_stock_mdbook() {
     let parts = ["", ":one", ":open", ":twice", ":none", ":3", ":0", ":2:", "::2", ":3:99", ":4:2"];
     let includes = parts.map(|part| format!("{{{{#include a.rs{part}}}}}"));

@@ -28,8 +28,8 @@ mod tests {
     use super::*;
     use crate::index::public::marked;
 
+    #[needs::tools(git)]
     #[test]
-    #[ignore = "needs git"]
     fn a_link_to_a_folder_leads_to_its_public_program_or_its_first_page() {
         let cases = [
             ("[py](py)", "[py](../log/py/main.py)"),

@@ -188,8 +188,8 @@ fn only_a_changed_card_gets_a_new_time_at_any_address() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn an_unrecorded_card_has_the_time_of_the_commit_that_changed_it() {
     let notebook = notebook("A tree.", "");
     let project = notebook.project();
@@ -217,8 +217,8 @@ fn an_unrecorded_card_has_the_time_of_the_commit_that_changed_it() {
     assert_eq!(times(), [1_100_000_000, 1_000_000_000]);
 }
 
+#[needs::tools(anki)]
 #[test]
-#[ignore = "needs Anki"]
 fn anki_imports_the_deck_and_updates_it_without_forgetting() {
     let record = old_record("A tree.");
     let fixtures = ["A tree.", "Every tree."].map(|answer| notebook(answer, &record));

@@ -231,20 +231,21 @@ fn search_the_site(command: &str, seed: u64) {
     assert_eq!(after, notes);
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_site_has_every_marker_and_no_secret() {
     (0..support::effort::seeds(12, 100)).for_each(|seed| search_the_site("paper build", seed));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook and --thorough"]
+#[ignore = "slow"]
 fn its_pdfs_have_no_secret_either() {
     search_the_site("paper pdf", 0);
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_page_is_prepared_for_its_readers() {
     let notebook = Notebook::new(0);
     let page = "{{#title A \"tab\"}}\n\n```rust\nprintln!(\"{}\", {{seed}});\n```\n\n\
@@ -258,8 +259,8 @@ fn a_page_is_prepared_for_its_readers() {
     assert!(page.contains("<title>A &quot;tab&quot;</title>"));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_picture_that_cannot_be_drawn_stops_a_copy_with_hidden_solutions() {
     let notebook = Notebook::new(0);
     for page in ["{{#run}}\n", "```spacetime\nB receives m\n```\n"] {
@@ -269,8 +270,8 @@ fn a_picture_that_cannot_be_drawn_stops_a_copy_with_hidden_solutions() {
     }
 }
 
+#[needs::tools(mdbook, python)]
 #[test]
-#[ignore = "needs mdBook and Python"]
 fn a_failed_build_leaves_the_earlier_site() {
     let notebook = Notebook::new(0);
     notebook.succeeds("paper build", &[]);
@@ -282,8 +283,8 @@ fn a_failed_build_leaves_the_earlier_site() {
     assert!(notebook.texts("code/target/book") == site);
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_site_without_solutions_has_no_edit_links_and_is_marked() {
     let notebook = Notebook::new(0);
     for (solutions, is_hidden) in [("shown", false), ("hidden", true)] {
@@ -295,8 +296,8 @@ fn a_site_without_solutions_has_no_edit_links_and_is_marked() {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn a_doubt_stops_every_build_and_a_preview_shows_it() {
     let notebook = Notebook::new(0);
     notebook.write("src/place5/a.md", "# A\n\nText %% to do\n");
@@ -311,8 +312,8 @@ fn a_doubt_stops_every_build_and_a_preview_shows_it() {
     assert!(pages["book/place0/zsecret0x.html"].contains("<strong>Private.</strong>"));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn only_a_preview_has_the_pages_that_an_import_has_held_back() {
     let notebook = Notebook::new(0);
     let record = r#"{"paths": ["v/home/"], "pages": ["v/home/visa.md"]}"#;

@@ -6,16 +6,16 @@ use std::thread;
 
 use super::*;
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn its_site_has_every_marker_and_no_secret_in_any_folder() {
     for (seed, command) in (0..4).zip(["mdbook build", "mdbook build -d elsewhere"].repeat(2)) {
         search_the_site(command, seed + seed / 2);
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn there_is_no_site_without_the_preprocessor_or_without_a_stage() {
     let notebook = Notebook::new(0);
     let real = Project::find().unwrap().root().join("book.toml");
@@ -29,8 +29,8 @@ fn there_is_no_site_without_the_preprocessor_or_without_a_stage() {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn its_server_follows_edits_and_never_has_a_secret() {
     let notebook = Notebook::new(1);
     let port = book::serve::free_port().unwrap();
@@ -63,8 +63,8 @@ fn its_server_follows_edits_and_never_has_a_secret() {
     assert_eq!(secrets, [""; 0]);
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn an_edit_link_leads_to_the_page_in_src() {
     let notebook = Notebook::new(0);
     let template = ("MDBOOK_OUTPUT__HTML__EDIT_URL_TEMPLATE", "https://example.org/edit/{path}");
@@ -77,9 +77,9 @@ fn an_edit_link_leads_to_the_page_in_src() {
     }
 }
 
+#[needs::tools(mdbook)]
 #[test]
 #[cfg(unix)]
-#[ignore = "needs mdBook"]
 fn other_preprocessors_get_the_public_pages_in_mdbook_s_order() {
     let notebook = Notebook::new(0);
     notebook.write("src/place5/a.md", "STEP {{#include part.txt}}\n");

@@ -161,8 +161,8 @@ fn a_failure_names_its_line() {
     assert!(problems.iter().all(|problem| problem.file == "src/forms.md"));
 }
 
+#[needs::tools(mdbook)]
 #[test]
-#[ignore = "needs mdBook"]
 fn the_same_blocks_are_run_as_in_stock_mdbook() {
     let fixture = book(true);
     let Outcome { passed, problems, .. } = tested(&fixture);
@@ -231,7 +231,7 @@ fn tests_see_the_items_that_macros_make() {
 }
 
 #[test]
-#[ignore = "needs --thorough"]
+#[ignore = "slow"]
 fn a_snippet_that_hangs_is_stopped_and_the_others_are_judged() {
     let page =
         "```rust\nloop { std::thread::park(); }\n```\n```rust\npanic!();\n```\n```rust\n```\n";

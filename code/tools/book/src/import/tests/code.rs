@@ -40,8 +40,8 @@ fn log_at(at: &str) -> Fixture {
     fixture
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn code_is_as_public_as_its_page() {
     for at in ["v", "src/v"] {
         let fixture = log_at(at);
@@ -77,8 +77,8 @@ fn unrelated_code_and_attachments_stay_behind_and_are_named() {
     }
 }
 
+#[needs::tools(git, python)]
 #[test]
-#[ignore = "needs git and Python"]
 fn the_report_says_what_runs_what_does_not_and_what_fails() {
     let report = import(&log_at("v"), "v").0;
     let list = |heading: &str| -> Vec<&str> {
@@ -109,8 +109,8 @@ fn the_report_says_what_runs_what_does_not_and_what_fails() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn each_file_is_named_when_git_begins_and_ceases_to_ignore_it() {
     let fixture = log_at("src/v");
     let report = import(&fixture, "src/v").0;
@@ -130,8 +130,8 @@ fn each_file_is_named_when_git_begins_and_ceases_to_ignore_it() {
     assert_eq!(failures(), []);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_table_for_github_has_the_public_exercises_and_keeps_the_owner_s_text() {
     let fixture = log_at("v");
     import(&fixture, "v");
@@ -146,8 +146,8 @@ fn the_table_for_github_has_the_public_exercises_and_keeps_the_owner_s_text() {
     );
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_rules_leave_the_pages_once_there_is_a_repository_and_each_work_tree_keeps_its_own() {
     let private = "---\npublish: false\n---\n";
     let fixture = notebook(&[("src/v/a.md", ""), ("src/v/SECRET.md", private)]);

@@ -53,8 +53,8 @@ fn vault(at: &str) -> Vec<(String, String)> {
     files.iter().map(|(name, text)| (format!("{at}/{name}"), (*text).to_owned())).collect()
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_commit_has_neither_the_text_nor_the_name_of_what_is_held_back() {
     for (at, own_rules) in [("v", false), ("src/v", false), ("src/v", true)] {
         let fixture = repository(&[]);
@@ -82,8 +82,8 @@ fn a_commit_has_neither_the_text_nor_the_name_of_what_is_held_back() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_page_that_is_released_reaches_the_commit_with_its_picture() {
     for at in ["v", "src/v"] {
         let fixture = repository(&[]);
@@ -104,8 +104,8 @@ fn a_page_that_is_released_reaches_the_commit_with_its_picture() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     let fixture = repository(&[
         ("src/v/Open.md", ""),
@@ -132,8 +132,8 @@ fn a_tracked_page_that_becomes_private_is_named_with_a_command_that_works() {
     );
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn what_a_commit_gets_all_the_same_is_named() {
     let fixture = repository(&[
         ("src/v/Open.md", "%%a remark%% [[visa|this]]"),
@@ -152,8 +152,8 @@ fn what_a_commit_gets_all_the_same_is_named() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn nothing_is_copied_if_git_cannot_read_the_repository() {
     let fixture = repository(&[("v/Marks.md", PRIVATE)]);
     write(&fixture, ".git/config", "[broken");
@@ -205,8 +205,8 @@ fn only_a_new_folder_gets_the_new_rule_for_plain_blocks() {
     assert!(read(&fixture, "src/SUMMARY.md").contains("[Raft/Votes](new/Raft___Votes.md)"));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_file_is_named_once_even_if_git_tracks_it_already() {
     let fixture = repository(&[("src/v/a.md", ""), ("src/v/slides.pdf", "")]);
     for (new, expected) in [("a.md", "slides.pdf"), ("marks.xlsx", "marks.xlsx")] {
@@ -220,8 +220,8 @@ fn a_file_is_named_once_even_if_git_tracks_it_already() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_record_does_not_name_a_copy_that_git_ignores() {
     let fixture =
         repository(&[("v/a.md", ""), ("v/ex/main.py", "glob('*.key')"), ("v/ex/marks.key", "")]);

@@ -30,8 +30,8 @@ fn book_at(at: &str) -> Fixture {
     fixture
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn an_mdbook_keeps_its_titles_its_nesting_its_edition_and_its_drafts() {
     let lines = "- [Learnt]()\n  - [Preface](v/md/README.md)\n  - [Time](v/md/time/overview.md)\n    \
         - [Clocks](v/md/clocks.md)\n  - [Part two]()\n    - [Notes]()\n      - [Votes](v/md/votes/overview.md)\n  \
@@ -48,8 +48,8 @@ fn an_mdbook_keeps_its_titles_its_nesting_its_edition_and_its_drafts() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_next_import_follows_the_book_s_table_of_contents() {
     let fixture = book_at("v");
     import(&fixture, "v");
@@ -80,8 +80,8 @@ fn marked_blocks_are_named_and_stay_marked_until_they_change() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_link_to_a_private_folder_fails_no_test_here_or_in_a_clone() {
     let fixture = repository(&[
         ("v/README.md", "[1](one/) [2](one)"),

@@ -28,8 +28,8 @@ fn interrupted(fixture: &Fixture) {
     );
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn git_gets_nothing_private_and_the_next_import_completes_the_work() {
     let fixture = repository(&[("v/diary.md", &format!("{DRAFT}SECRET"))]);
     for version in ["one", "two"] {

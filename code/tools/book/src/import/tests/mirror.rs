@@ -47,8 +47,8 @@ fn not_even_a_yes_to_all_lists_a_journal_or_a_page_that_is_not_shared() {
     assert_eq!(listed(&fixture), ["v/pages/Paxos.md"]);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_commit_gets_no_comment_of_an_original() {
     let fixture = repository(&[
         ("v/a.md", "Terms rise. %%SECRET%%\n\n<!-- SECRET -->\n"),
@@ -62,8 +62,8 @@ fn a_commit_gets_no_comment_of_an_original() {
     assert!(commit.contains("+Terms rise.") && !commit.contains("SECRET"), "{commit}");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_page_that_is_gone_or_private_leaves_the_summary_and_the_next_commit() {
     let page = format!("{NOTE}![](scan.png)\n");
     type Change<'a> = &'a dyn Fn(&Fixture);

@@ -37,8 +37,8 @@ fn assert_nothing_private_is_staged(fixture: &Fixture) {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
     let fixture = imported_by_the_release("folders");
     let (project, summary) = (fixture.project(), read(&fixture, "src/SUMMARY.md"));
@@ -61,8 +61,8 @@ fn the_same_log_changes_no_record_and_only_moves_the_rules_for_git() {
     assert_nothing_private_is_staged(&fixture);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn an_edited_log_replaces_the_copies_and_publishes_nothing_private() {
     let fixture = imported_by_the_release("folders");
     let summary = read(&fixture, "src/SUMMARY.md");
@@ -81,8 +81,8 @@ fn an_edited_log_replaces_the_copies_and_publishes_nothing_private() {
 }
 
 /// Release `3e0de55a` wrote `marked`. Its listed `diary.md` is private and uses `scan.svg`, and the log has a fragment of Rust.
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_records_of_a_marked_page_and_a_marked_fragment_still_apply() {
     let fixture = imported_by_the_release("marked");
     let (project, before) = (fixture.project(), records(&fixture));

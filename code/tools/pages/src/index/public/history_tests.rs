@@ -86,8 +86,8 @@ impl Notebook {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_private_folder_needs_no_build_and_a_clone_does_without_it() {
     let notebook = Notebook::with(&[
         ("src/SUMMARY.md", "- [A](a.md)\n- [Plans](private/plans.md)\n"),
@@ -112,8 +112,8 @@ fn the_private_folder_needs_no_build_and_a_clone_does_without_it() {
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_private_folder_stays_ignored_under_an_older_gitignore() {
     let notebook = Notebook::with(&[("src/a.md", ""), ("src/private/plans.md", "SECRET")]);
     notebook.build().unwrap();
@@ -122,8 +122,8 @@ fn the_private_folder_stays_ignored_under_an_older_gitignore() {
     notebook.assert_no_commit_has_a_secret();
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_committed_page_that_becomes_private_moves_and_survives_every_checkout() {
     let diary = "![](scan.png) ![](../both.png) [A](../a.md#top)\r\n\r\n```text\r\n{{#include ../../code/x.txt:1}}\r\n```\r\n";
     let notebook = Notebook::with(&[
@@ -156,8 +156,8 @@ fn a_committed_page_that_becomes_private_moves_and_survives_every_checkout() {
     notebook.assert_no_commit_has_a_secret();
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_path_that_only_another_branch_has_is_not_ignored() {
     let notebook = Notebook::with(&[("src/a.md", "")]);
     notebook.git("switch --create other");
@@ -169,8 +169,8 @@ fn a_path_that_only_another_branch_has_is_not_ignored() {
     assert_eq!(notebook.ignored(), "");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_page_that_is_ignored_although_a_commit_has_it_stops_the_build_until_it_has_moved() {
     for (page, place) in
         [("src/d.md", "src/private/d.md"), ("src/private/d.md", "src/private/moved-2/d.md")]
@@ -197,8 +197,8 @@ fn a_page_that_is_ignored_although_a_commit_has_it_stops_the_build_until_it_has_
     }
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_page_that_the_owner_s_rule_ignores_is_private_even_if_it_is_committed() {
     let notebook = Notebook::with(&[("src/a.md", ""), ("src/marks.md", "")]);
     notebook.write("src/.gitignore", "marks.md\n");
@@ -207,8 +207,8 @@ fn a_page_that_the_owner_s_rule_ignores_is_private_even_if_it_is_committed() {
     assert_eq!(private, [("marks.md".into(), Reason::Ignored)].into());
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_public_page_s_test_is_committed_and_each_file_that_is_not_is_named_once() {
     let notebook = Notebook::with(&[]);
     for (name, text) in [
@@ -244,8 +244,8 @@ fn a_public_page_s_test_is_committed_and_each_file_that_is_not_is_named_once() {
     );
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn what_a_commit_gets_without_a_public_use_is_named() {
     let notebook = Notebook::with(&[("src/n/a.md", "{{#run main.py}}")]);
     for file in ["src/n/main.py", "src/draft.md", "src/marks.csv", "code/my_code/src/plans.rs"] {
@@ -260,8 +260,8 @@ fn what_a_commit_gets_without_a_public_use_is_named() {
     assert_eq!(notebook.build().unwrap(), "");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn listing_a_page_creates_it_unless_it_is_private() {
     let summary =
         "- [A *new* one](mine/new.md)\n- [B](private/b.md)\n- [C](marked.md)\n- [D](ignored.md)\n";
@@ -289,8 +289,8 @@ fn listing_a_page_creates_it_unless_it_is_private() {
     assert!(notebook.build().unwrap_err().to_string().contains("the last commit lists it"));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_table_of_exercises_has_nothing_private_and_a_released_file_is_named() {
     let notebook =
         Notebook::with(&[("src/n/README.md", "{{#run a.py}}"), ("src/n/a.py", "print()")]);
@@ -313,8 +313,8 @@ fn the_table_of_exercises_has_nothing_private_and_a_released_file_is_named() {
     assert!(notebook.build().unwrap().ends_with("one uses them: src/n/SECRET.py."));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn what_an_import_has_held_back_stays_private_when_its_folder_is_renamed() {
     let notebook = Notebook::with(&[("src/old/a.md", "")]);
     let paths = ["old/home/", "old/b.md"].map(String::from).into_iter().collect();
@@ -329,8 +329,8 @@ fn what_an_import_has_held_back_stays_private_when_its_folder_is_renamed() {
     notebook.assert_no_commit_has_a_secret();
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn the_table_of_exercises_survives_a_merge_and_a_rebase() {
     for (start, join) in
         [(0, "merge --no-edit"), (1, "merge --no-edit"), (0, "rebase"), (1, "rebase")]

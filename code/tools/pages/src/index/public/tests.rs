@@ -176,8 +176,8 @@ fn marks_that_may_be_meant_as_text_get_a_warning() {
     assert_eq!(lines("a %%b%%\n\n%%\nc\n\nd\n%%\n\n- %% e\n\n  f %%"), [0; 0]);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn git_decides_what_is_ignored() {
     let files =
         ["Logs/a.md", "logs/a.md", "added.md", "marks.csv", "{{date}}.txt", "a.pdf", "Handout.pdf"];
@@ -198,8 +198,8 @@ fn git_decides_what_is_ignored() {
     assert_eq!(ignored(), ["logs/a.md", "added.md", "marks.csv", "{{date}}.txt"]);
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn cloned_notes_have_only_their_own_rules() {
     let fixture = Fixture::new(&[
         (".gitignore", "/src/n"),
@@ -219,8 +219,8 @@ fn offered(fixture: &Fixture) -> String {
     commit.files().cloned().collect::<Vec<_>>().join(" ")
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
     let diary = format!(
         "{PRIVATE}![](both.png) ![](scan.png) {{{{#include part.md}}}}\n\n{{{{#run sum.py}}}}\n"
@@ -265,8 +265,8 @@ fn git_gets_no_private_page_nor_its_files_and_a_clone_does_without_them() {
     assert!(!project.root().join(front::course::KEPT_FROM_GIT).exists());
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_page_that_git_ignores_cannot_be_included_and_a_clone_does_without_it() {
     let fixture = Fixture::new(&[
         (".gitignore", "diary.md"),
@@ -282,8 +282,8 @@ fn a_page_that_git_ignores_cannot_be_included_and_a_clone_does_without_it() {
     assert_eq!(lacking.unwrap(), "diary.md\n");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_repository_that_git_cannot_read_stops_the_decision_with_its_message() {
     let fixture = Fixture::new(&[("notebook/src/a.md", "")]);
     let reason = || Names::new(&fixture.project().root().join("notebook")).reason("src/a.md");
@@ -294,16 +294,16 @@ fn a_repository_that_git_cannot_read_stops_the_decision_with_its_message() {
     assert!(error.starts_with("git cannot say") && error.contains("99"), "{error}");
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn an_ignored_file_is_found_however_its_accents_are_saved() {
     let fixture = Fixture::new(&[(".gitignore", "*.pdf"), ("\u{dc}bung.pdf", ""), ("a", "")]);
     let reason = Names::new(fixture.project().root()).reason("U\u{308}bung.pdf").unwrap();
     assert_eq!(reason, Some(Reason::Ignored));
 }
 
+#[needs::tools(git)]
 #[test]
-#[ignore = "needs git"]
 fn a_private_page_that_git_tracks_and_a_published_file_that_it_ignores_are_named() {
     let fixture =
         Fixture::new(&[(".gitignore", "*.pdf"), ("src/a.pdf", ""), ("src/marks.md", PRIVATE)]);

@@ -138,9 +138,9 @@ mod tests {
         [theirs, load(fixture.project()).unwrap()]
     }
 
+    #[needs::tools(mdbook)]
     #[test]
     #[cfg(unix)]
-    #[ignore = "needs mdBook"]
     fn the_book_is_the_one_that_mdbook_would_load() {
         let lines = [
             "- [A `b<c>` *d* \\[e\\] &amp; f_g_h](PAGE.md)\n",

@@ -40,8 +40,8 @@ impl Exercise {
     }
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_script_runs_again_after_a_change_in_its_folder_and_only_then() {
     let exercise =
         Exercise::new("import sys, words\nprint(words.A, open('b.txt').read(), sys.argv[1:])");
@@ -62,8 +62,8 @@ fn a_script_runs_again_after_a_change_in_its_folder_and_only_then() {
     assert!(!exercise.0.project().src().join("ex/__pycache__").exists());
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_module_in_the_folder_above_counts_if_the_script_looks_there() {
     let exercise = Exercise::new("import sys\nsys.path.append('..')\nimport common");
     for word in ["old", "new"] {
@@ -72,8 +72,8 @@ fn a_module_in_the_folder_above_counts_if_the_script_looks_there() {
     }
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_script_that_writes_a_new_file_in_each_run_comes_to_rest() {
     for ending in ["", "raise ValueError"] {
         let exercise = Exercise::new(&format!("open(f'{{len(os.listdir())}}.log', 'w')\n{ending}"));
@@ -82,8 +82,8 @@ fn a_script_that_writes_a_new_file_in_each_run_comes_to_rest() {
     }
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_failure_has_its_traceback_after_any_amount_of_output_and_is_tried_again() {
     let exercise =
         Exercise::new("print('\\x1b[31mline\\x1b[0m\\n' * 300_000)\nassert 1 > 2, 'so wrong'");
@@ -95,8 +95,8 @@ fn a_failure_has_its_traceback_after_any_amount_of_output_and_is_tried_again() {
     assert_eq!(exercise.runs(), 2);
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_script_has_limits() {
     let error = Exercise::new("while True: print('x' * 100_000)").built("main.py");
     assert!(error.starts_with("src/ex/main.py fails: it was stopped after printing 64 MB"));
@@ -110,8 +110,8 @@ fn a_script_has_limits() {
     assert!(greedy.built("main.py").contains("fails: it was stopped after using 2 GB of memory"));
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_script_gets_its_input_and_runs_again_when_that_changes() {
     let exercise = Exercise::new("print(int(input()) + 1)");
     for (input, output) in [("1\n", ">2<"), ("41\r\n", ">42<")] {
@@ -129,8 +129,8 @@ fn with_failing_functions(body: &str) -> String {
     Exercise::new(&format!("{start}if __name__ == '__main__':\n    {main}\n")).built("main.py")
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn an_uncaught_exception_fails_wherever_it_happens() {
     for body in [
         "threading.Thread(target=fail).start()",
@@ -157,8 +157,8 @@ fn an_uncaught_exception_fails_wherever_it_happens() {
     }
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn an_exception_that_is_caught_or_ignored_passes_even_if_its_traceback_is_printed() {
     for body in [
         "try: fail()\nexcept AssertionError: traceback.print_exc()",
@@ -176,8 +176,8 @@ fn an_exception_that_is_caught_or_ignored_passes_even_if_its_traceback_is_printe
     }
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn a_script_s_own_module_may_have_the_name_of_a_watched_one() {
     let exercise = Exercise::new("import socketserver, queue\nprint(socketserver.A + queue.B)");
     exercise.write("ex/socketserver.py", "A = 1");
@@ -223,8 +223,8 @@ fn a_package_is_built_outside_the_pages_and_runs_again_only_after_a_change() {
     }
 }
 
+#[needs::tools(rustup)]
 #[test]
-#[ignore = "needs rustup"]
 fn a_package_gets_the_toolchain_that_its_file_names() {
     let exercise = Exercise(Fixture::new(&[(PAGE, "")]));
     exercise.write("ex/Cargo.toml", "[package]\nname = \"own\"\nedition = \"2021\"\n");
@@ -297,8 +297,8 @@ fn a_program_gets_cargo_s_configuration_and_is_not_compiled_again_after_a_move()
     assert_eq!(build_folders.count(), 1);
 }
 
+#[needs::tools(python)]
 #[test]
-#[ignore = "needs Python"]
 fn the_tests_in_python_run_with_their_page() {
     let case = "import unittest\nclass Clock(unittest.TestCase):\n  def test_a(self): ";
     for (file, text, says) in [
@@ -325,8 +325,8 @@ fn the_tests_in_python_run_with_their_page() {
     assert!(exercise.built("test_a.py").contains(">test test_a ... ok<"));
 }
 
+#[needs::tools(pytest)]
 #[test]
-#[ignore = "needs pytest"]
 fn a_test_may_use_the_features_of_pytest() {
     let exercise = Exercise::new("");
     exercise.write("ex/conftest.py", "import pytest\n@pytest.fixture\ndef limit(): return 2");
@@ -336,8 +336,8 @@ fn a_test_may_use_the_features_of_pytest() {
     assert!(problems.contains("fails: test test_a[2]\n"), "{problems}");
 }
 
+#[needs::tools(wasmtime)]
 #[test]
-#[ignore = "needs wasmtime"]
 fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change() {
     let exercise = Exercise(Fixture::new(&[(PAGE, "")]));
     let (project, code) = (exercise.0.project(), shell::code_folder());
