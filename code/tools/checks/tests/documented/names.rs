@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use notes::document::parser;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::projects::PROJECTS;
 use super::*;
 
 /// The folders of the crates that readers' programs use.
@@ -84,14 +83,18 @@ fn declared_in(line: &str) -> Option<String> {
     Some(if is_field { format!(".{name}") } else { name.to_owned() })
 }
 
+/// Returns the public names of the release that these Markdown files show.
+pub(super) fn promised_in(docs: &[PathBuf]) -> BTreeSet<String> {
+    let shown: BTreeSet<_> = docs.iter().flat_map(|file| shown_in(file)).collect();
+    &shown & &public_names(&RELEASE, true)
+}
+
 #[needs::tools(releases)]
 #[test]
 fn the_names_in_the_docs_are_still_public() {
     let mut docs = files_below(&RELEASE.src(), "md").unwrap();
-    docs.extend(files_below(&PROJECTS, "md").unwrap());
     docs.push(RELEASE.root().join("README.md"));
-    let shown: BTreeSet<_> = docs.iter().flat_map(|file| shown_in(file)).collect();
-    let promised = &shown & &public_names(&RELEASE, true);
+    let promised = &promised_in(&docs) | &fixture::names();
     assert!(promised.len() > 500, "only {} names were found", promised.len());
     let gone = &promised - &public_names(&NOW, false);
     assert!(gone.is_empty(), "the docs of the release show these names: {gone:?}");

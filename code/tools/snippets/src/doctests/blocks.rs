@@ -10,7 +10,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use crate::bundle::tokens::tokens_of_piece;
 use crate::continued;
 use crate::passes::{Key, Passes, Test};
-use crate::program::{count_tests, escaped, unhidden, without_statements};
+use crate::program::{count_tests, escaped, for_playground, unhidden, without_statements};
 
 /// A piece of Rust on a page, with the includes in their places.
 #[derive(Clone, Debug)]
@@ -60,6 +60,11 @@ impl Snippet {
         let longest = code.split(|c| c != '~').map(str::len).max().unwrap_or(0);
         let fence = "~".repeat(longest + 3);
         format!("{fence} {info}\n{code}{fence}\n")
+    }
+
+    /// Returns the program that rustdoc makes of it.
+    pub fn program(&self) -> String {
+        for_playground(&unhidden(&self.code), "")
     }
 
     /// Returns a block with which rustdoc runs its `#[test]` functions, if it has any.
