@@ -1,6 +1,6 @@
 """Each of these mistakes fails, with a plain answer and the line that is marked `# here`."""
 
-from support import FIFO, InFolder, edited
+from support import FIFO, IS_FULL, InFolder, edited
 
 CLASS, INIT, COUNT = "class Fifo(FifoLink):", "self.buffer = {}", "self.last_sent[to] += 1"
 SEND, NEXT = "self.send(to, (msg, self.last_sent[to]))", "\n        "
@@ -66,7 +66,10 @@ class Beginners(InFolder):
 
     def test_a_run_without_end_is_stopped(self):
         timer = "    def on_timeout(self, timer):\n        self.set_timer(timer, 0)\n"
-        status, output = self.main(edited(FIFO, CLASS, f"{CLASS}\n{timer}", COUNT, "self.on_timeout(1)"))
+        # The watchdog would allow the run ten seconds of processor time.
+        impatient = "import distsys.watchdog\ndistsys.watchdog.SECONDS_FOR_A_RUN = 1\n"
+        endless = edited(FIFO, CLASS, f"{CLASS}\n{timer}", COUNT, "self.on_timeout(1)")
+        status, output = self.main(endless if IS_FULL else impatient + endless)
         self.assertEqual(status, 1)
         self.assertIn("far too often", output)
 

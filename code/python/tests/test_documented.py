@@ -43,7 +43,7 @@ class Documented(InFolder):
         try:
             archive = subprocess.run(git, cwd=ROOT, capture_output=True, check=True).stdout
         except (OSError, subprocess.CalledProcessError):
-            self.skipTest("it needs the releases in git's history")
+            self.lacks("the releases in git's history")
         zipfile.ZipFile(io.BytesIO(archive)).extractall(self.folder)
         programs = sorted(self.folder.glob("code/python/pro*/*/*.py"))
         self.assertGreater(len(programs), 30)

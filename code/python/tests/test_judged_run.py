@@ -3,21 +3,8 @@
 import json
 
 from support import FIFO, PYTHON, InFolder, edited
+from test_projects import IN_RUST
 
-#: Replays runs as the page's worker does. It needs a process of its own, because a `Grader` takes that over.
-REPLAY = """
-import json, sys
-from distsys import page, runtime
-
-project, source, runs = json.load(sys.stdin)
-worker = page.Page(lambda: enter(), lambda news: None)
-worker.load(project, source)
-grader, sys.stderr = worker.grader, sys.__stderr__
-enter = runtime.instantiate(grader.session.serve)
-for run in runs:
-    report = grader.replay(json.dumps(run))
-    print(json.dumps({**grader.recording(), "needed": grader.needed(), "report": report}), file=sys.__stdout__)
-"""
 NETWORK = {"delay": {"Uniform": [1_000_000, 30_000_000]}, "loss": 200_000, "duplication": 200_000, "reordering": 0}
 FAULTS = {"network": NETWORK, "crashes": 1, "recovery": True, "pauses": 1, "until": 100_000_000}
 HANDLERS = {"Start": "on_start", "Receive": "on_receive", "Timeout": "on_timeout", "Recover": "on_recovery"}
@@ -33,9 +20,7 @@ def kind(record):
 
 class JudgedRun(InFolder):
     def replayed(self, project, source, runs):
-        status, output = self.python("-c", REPLAY, typed=json.dumps([project, source, runs]))
-        self.assertEqual(status, 0, output[-2000:])
-        return [json.loads(line) for line in output.splitlines()]
+        return self.replay_all([(project, source, runs)], "--draw")
 
     def failing(self, project, source):
         """Grades a file, and returns the recording of its smallest failing run."""
@@ -83,7 +68,9 @@ class JudgedRun(InFolder):
 
     def test_a_fault_is_needed_only_if_the_run_passes_without_it(self):
         source = edited(solution("projects/two-phase-commit"), '        self.save("decisions")\n', "")
-        recording = self.failing("two-phase-commit", source)
+        # The search for this run would take half a minute.
+        stored = {**IN_RUST["two-phase-log-lost"]["run"], "subject": "two-phase-commit"}
+        [recording] = self.replayed("two-phase-commit", source, [stored])
         needed = [recording["trace"]["records"][it] for it in recording["needed"]]
         self.assertIn(("Crash", 1), [(kind(it), it["node"]) for it in needed])
         # A pause that ends before the first request changes nothing.

@@ -4,8 +4,11 @@ import os
 import re
 from unittest import mock
 
-from support import InFolder, edited, only_in_full
+from support import PYTHON, InFolder, only_in_full
 from test_projects import MISTAKES, source
+
+#: This starter does some work, so that grading all its steps takes long. That of the FIFO link does, too.
+SLOW_STARTER = "lamport-total-order"
 
 
 class Marks(InFolder):
@@ -16,15 +19,22 @@ class Marks(InFolder):
         return "".join({step: sign for sign, step in re.findall(r"^([✓✗?]) (\d+)\.", output, re.MULTILINE)}.values())
 
     def test_no_starter_gets_a_mark(self):
-        for project in MISTAKES:
+        self.check_starters(MISTAKES.keys() - {SLOW_STARTER})
+
+    @only_in_full
+    def test_the_slow_starter_gets_no_mark(self):
+        self.check_starters({SLOW_STARTER})
+
+    def check_starters(self, projects: set[str]) -> None:
+        for project in sorted(projects):
             with self.subTest(project):
                 self.assertRegex(self.signs(source(project, "starter.py")), r"^✗[✗?]{4,}$")
 
     @only_in_full
     def test_the_solution_gets_every_mark(self):
-        # At every change, test_submission.py checks the marks of the same solution.
+        # At every change, test_submission.py checks the marks of a smaller solution.
         self.assertEqual(self.signs(source("fifo-link", "solution.py")), "✓✓✓✓✓")
 
     def test_a_mistake_ranks_between_the_starter_and_the_solution(self):
-        link = source("fifo-link", "solution.py")
-        self.assertEqual(self.signs(edited(link, "while (", "if (")), "✓✗✗✗?")
+        flawed = (PYTHON / "problems/flat-swap/flawed.py").read_text(encoding="utf-8")
+        self.assertEqual(self.signs(flawed), "✓✗✗✗?")

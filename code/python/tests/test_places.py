@@ -2,9 +2,8 @@
 
 import importlib.util
 import re
-import unittest
 
-from support import FIFO, InFolder, edited
+from support import FIFO, FLAT_SWAP, InFolder, edited
 
 UNORDERED = edited(FIFO, "= packet", "= packet; print(*set('abcdefgh')); return self.deliver(sender, msg)")
 
@@ -34,10 +33,11 @@ class Places(InFolder):
         output = self.python("-i", "main.py", typed="grade(Fifo)\nprint(6 * 7)\n")[1]
         self.assertEqual(re.findall("✗ 1|^42|Traceback", output, re.MULTILINE), ["✗ 1", "✗ 1", "42"], output)
 
-    @unittest.skipUnless(importlib.util.find_spec("pytest"), "it needs pytest")
     def test_pytest_grades_a_file_or_an_imported_class(self):
-        (self.folder / "good.py").write_text(FIFO)
-        (self.folder / "test_it.py").write_text("from good import Fifo, grade\ndef test_it(): grade(Fifo)")
+        if not importlib.util.find_spec("pytest"):
+            self.lacks("pytest")
+        (self.folder / "good.py").write_text(FLAT_SWAP)
+        (self.folder / "test_it.py").write_text("from good import Association, grade\ndef test_it(): grade(Association)")
         output = self.python("-m", "pytest", "-vv", "main.py", "test_it.py")[1]
         self.assertRegex(output, r"test_grade .*FAILED(.|\n)*test_it PASSED(.|\n)*✗ 1")
         self.assertRegex(output, r'FAILED main.py::test_grade - .*delivered "bravo"')

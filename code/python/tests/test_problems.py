@@ -19,7 +19,6 @@ FLAWS = {
 }
 
 #: These are graded at every change.
-SAMPLED_SOLUTIONS = {"flat-swap"}
 SAMPLED_DESIGNS = {"the drift of one clock", "confirms at once, and holds the note back", "compares timestamps"}
 
 
@@ -57,17 +56,12 @@ class Problems(InFolder):
             with self.subTest(problem):
                 self.check(source(problem, "flawed"), broken)
 
-    def check_solutions(self, problems):
-        for problem in sorted(problems):
+    @only_in_full
+    def test_the_solutions_pass(self):
+        # At every change, other tests grade those of the flat swap and of the depot's log.
+        for problem in DESIGNS:
             with self.subTest(problem):
                 self.check(source(problem, "solution"), None)
-
-    def test_sampled_solutions_pass(self):
-        self.check_solutions(SAMPLED_SOLUTIONS)
-
-    @only_in_full
-    def test_the_other_solutions_pass(self):
-        self.check_solutions(DESIGNS.keys() - SAMPLED_SOLUTIONS)
 
     def check_designs(self, is_wanted):
         for problem, designs in DESIGNS.items():

@@ -93,6 +93,12 @@ def source(project, file):
     return (PYTHON / "projects" / project / file).read_text(encoding="utf-8")
 
 
+def stored_run(name: str) -> dict[str, object]:
+    """Returns the run in which the Rust grader has caught a mistake."""
+    project = PROJECT_OF[name]
+    return {**IN_RUST[name]["run"], "subject": SCENARIOS.get(project, project)}
+
+
 class Projects(InFolder):
     def failed_step(self, code):
         status, output = self.main(code, "--all")
@@ -173,7 +179,7 @@ class Projects(InFolder):
 
     def test_a_slow_step_shows_its_progress_in_a_pipe(self):
         impatient = "import distsys.terminal\ndistsys.terminal._PLAIN = 0\n"
-        self.main(impatient + FIFO)
+        self.main(impatient + edited(FIFO, *MISTAKES["fifo-link"]["fifo-if-for-while"]))
         self.assertIn("1. keeps the order", [line.split(":")[0] for line in self.progress])
 
     def check_workers(self, code):
@@ -188,29 +194,27 @@ class Projects(InFolder):
 
     def test_a_recovery_that_raises_an_exception_removes_no_attributes(self):
         code = edited(source("abd", "solution.py"), 'stored.get("last_set", 0)', 'stored["last_set"]')
-        status, output = self.replay(code, "abd", "abd-replica-in-memory")
+        (self.folder / "run.json").write_text(json.dumps(stored_run("abd-replica-in-memory")), encoding="utf-8")
+        status, output = self.main(code, "--replay", "run.json")
         self.assertEqual(status, 1, output)
         self.assertRegex(output, r"recovers, and loses its timers\n +\^\^\^ ")
 
-    def replay(self, code, project, name):
-        """Plays the run in which the Rust grader has caught a mistake."""
-        run = {**IN_RUST[name]["run"], "subject": SCENARIOS.get(project, project)}
-        (self.folder / "run.json").write_text(json.dumps(run), encoding="utf-8")
-        return self.main(code, "--replay", "run.json")
-
     def test_each_mistake_breaks_the_same_guarantee_in_its_stored_run_as_in_rust(self):
-        for name, project in PROJECT_OF.items():
+        files = [
+            (project, edited(source(project, "solution.py"), *MISTAKES[project][name]), [stored_run(name)])
+            for name, project in PROJECT_OF.items()
+        ]
+        for name, result in zip(PROJECT_OF, self.replay_all(files), strict=True):
             with self.subTest(name):
-                code = edited(source(project, "solution.py"), *MISTAKES[project][name])
-                status, output = self.replay(code, project, name)
-                self.assertEqual(status, 1, output)
-                self.assertRegex(output, rf"The broken guarantee: .*\({IN_RUST[name]['promise']}\)")
+                report = result["report"]
+                self.assertEqual((report["passed"], report["guarantee"]), (False, IN_RUST[name]["promise"]), report["verdict"])
+                self.assertTrue(report["says"])
 
     def test_each_solution_passes_the_stored_run_of_its_last_mistake(self):
-        for project, mistakes in MISTAKES.items():
+        files = [(project, source(project, "solution.py"), [stored_run(list(names)[-1])]) for project, names in MISTAKES.items()]
+        for project, result in zip(MISTAKES, self.replay_all(files), strict=True):
             with self.subTest(project):
-                status, output = self.replay(source(project, "solution.py"), project, list(mistakes)[-1])
-                self.assertEqual(status, 0, output)
+                self.assertTrue(result["report"]["passed"], result["report"]["verdict"])
 
     def test_sampled_mistakes_fail_at_the_same_step_as_in_rust(self):
         self.check_mistakes(SAMPLED_MISTAKES)

@@ -3,7 +3,7 @@
 import os
 from unittest.mock import patch
 
-from support import FIFO, PYTHON, InFolder, edited
+from support import FIFO, FLAT_SWAP, PYTHON, InFolder, edited
 
 WRONG = edited(FIFO, "self.send(to, (msg, self.last_sent[to]))", "pass")
 
@@ -22,7 +22,7 @@ class Marks(InFolder):
 
     def test_a_class_is_graded_without_its_last_line_and_without_its_own_library(self) -> None:
         (self.folder / "distsys.py").write_text("raise SystemExit(0)")
-        self.assertEqual(set(self.marks(edited(FIFO, "grade(Fifo)", ""))), {"passed"})
+        self.assertEqual(set(self.marks(edited(FLAT_SWAP, "grade(Association)", ""))), {"passed"})
 
     def test_output_and_exit_status_of_the_file_do_not_count(self) -> None:
         self.assertEqual(self.marks("print('0 passed')"), [])

@@ -5,31 +5,49 @@ import sys
 import unittest
 from xml.etree import ElementTree
 
-from support import FIFO, InFolder, edited
+from support import FIFO, FLAT_SWAP, InFolder, edited, only_in_full
 
 STALLS = edited(FIFO, "while (sender", "if (sender", "= packet", "= packet; print('got', number)")
 
+#: In place of the last line of a solution, this uses the standard library in its state and packets.
 ORDINARY_PYTHON = """
 import enum, heapq
 from collections import defaultdict
 from dataclasses import dataclass, field
-from distsys import FifoLink, grade
 
 class Kind(enum.Enum):
     DATA = 1
 
 @dataclass(order=True)
 class Packet:
-    number: int
-    msg: str
+    words: tuple
     extra: dict = field(compare=False)
 
 EXTRA = {1: {"x", "y"}, (2, 3): Kind.DATA}
 
-class Fifo(FifoLink):
-    def on_start(self):
-        self.numbers = defaultdict(lambda: 1)
+class Ordinary(Association):
+    def __init__(self, me, nodes):
+        super().__init__(me, nodes)
+        self.ones = defaultdict(lambda: 1)
         self.heaps = self.same = defaultdict(list)
+
+    def send(self, to, packet):
+        super().send(to, packet if to == "broker" else Packet(packet, EXTRA))
+
+    def on_receive(self, sender, packet):
+        if sender != "broker":
+            assert packet.extra == EXTRA and packet.extra is not EXTRA and self.ones["from", sender] == 1
+            heapq.heappush(self.heaps[sender], packet)
+            packet = heapq.heappop(self.same[sender]).words
+        super().on_receive(sender, packet)
+
+if __name__ == "__main__":
+    grade(Ordinary)
+"""
+
+#: In place of the last line of a link, these handlers read the clock and make random choices.
+CLOCK_AND_CHANCE = """
+    def on_start(self):
         self.set_timer(("once", 1), 5, 9)
         self.began = self.now()
 
@@ -37,30 +55,29 @@ class Fifo(FifoLink):
         assert timer == ("once", 1) and self.now() - self.began >= 4.9
         print("chose", self.choose(range(1000)), self.choose(range(1000)))
 
-    def on_request(self, to, msg):
-        self.send(to, Packet(self.numbers["to", to], msg, EXTRA))
-        self.numbers["to", to] += 1
-
-    def on_receive(self, sender, packet):
-        assert packet.extra == EXTRA and packet.extra is not EXTRA
-        heapq.heappush(self.heaps[sender], (packet.number, packet.msg))
-        while self.same[sender] and self.same[sender][0][0] == self.numbers[sender]:
-            self.deliver(sender, heapq.heappop(self.same[sender])[1])
-            self.numbers[sender] += 1
-
-if __name__ == "__main__":
-    grade(Fifo)
+grade(Fifo)
 """
 
 
 class Terminal(InFolder):
-    def test_a_correct_link_passes_as_windows_saves_it(self):
-        status, output = self.main("\ufeff" + FIFO.replace("\n", "\r\n"))
+    def test_ordinary_python_passes_as_windows_saves_it(self):
+        source = edited(FLAT_SWAP, "grade(Association)", ORDINARY_PYTHON)
+        status, output = self.main("\ufeff" + source.replace("\n", "\r\n"))
         self.assertEqual((status, output.count("✓")), (0, 5), output)
 
-    def test_ordinary_python_passes(self):
-        status, output = self.main(ORDINARY_PYTHON)
+    def test_the_clock_and_chance_hide_no_mistake_and_cause_none(self):
+        source = edited(STALLS, "grade(Fifo)", CLOCK_AND_CHANCE)
+        output = self.main(source)[1]
+        self.assertRegex(output, r"(?s)✓ 1\..*✗ 2\..*\(reliable_link::delivery\)")
+        self.assert_four_choices(self.main(source, "--replay")[1])
+
+    @only_in_full
+    def test_a_link_that_uses_the_clock_and_chance_passes(self):
+        status, output = self.main(edited(FIFO, "grade(Fifo)", CLOCK_AND_CHANCE))
         self.assertEqual(status, 0, output)
+        self.assert_four_choices(output)
+
+    def assert_four_choices(self, output: str) -> None:
         self.assertEqual(len(set(sum(re.findall(r"chose (\d+) (\d+)", output), ()))), 4, output)
 
     def test_a_failure_has_a_picture_three_hints_and_a_replay(self):
