@@ -7,7 +7,7 @@ use notes::fixture::Fixture;
 use notes::page::Page;
 
 use super::*;
-use crate::externs::{Externs, artifacts};
+use crate::externs::{self, Externs};
 use crate::program::{for_playground, unhidden};
 use crate::run_buttons::{Breadth, Buttons, programs, runnable};
 
@@ -243,29 +243,25 @@ fn edited(project: &Project, snippets: &[Snippet]) -> [Snippet; 2] {
         .map(|program| Snippet { page: "an edited page".into(), program, compiles: true })
 }
 
-/// Compiles programs with the crates of the Playground that they need. The first time, this needs the network.
+/// Returns the compiler's arguments for the shared build's crates that the Playground has, too.
+pub(crate) fn crates_of_the_playground(project: &Project) -> Externs {
+    let artifacts = externs::compile(project, &externs::LIBRARY).unwrap();
+    let add = |crates: Externs, name| crates.with(name, &artifacts).unwrap();
+    ["rand", "serde", "serde_json"].into_iter().fold(Externs::default(), add)
+}
+
+/// Type-checks programs with the crates of the Playground.
 fn check(project: &Project, snippets: &[Snippet]) {
-    let manifest = "[package]\nname = \"playground\"\nversion = \"0.0.1\"\nedition = \"2024\"\n\
-         [dependencies]\nrand = \"0.10\"\nserde = { version = \"1\", features = [\"derive\"] }\n\
-         serde_json = \"1\"\n[workspace]\n";
-    let lock = fs::read_to_string(project.code().join("Cargo.lock")).unwrap();
-    let names: Vec<String> =
-        (0..snippets.len()).map(|i| format!("src/bin/snippet{i}.rs")).collect();
-    let mut files = vec![("Cargo.toml", manifest), ("Cargo.lock", &lock)];
-    files.extend(names.iter().zip(snippets).map(|(name, it)| (name.as_str(), it.program.as_str())));
-    let playground = Fixture::new(&files);
-    let output = Command::new(env!("CARGO"))
-        .args(["check", "--quiet", "--keep-going", "--message-format=json-render-diagnostics"])
-        .env("CARGO_INCREMENTAL", "0")
-        .current_dir(playground.project().root())
-        .env("CARGO_TARGET_DIR", project.target().join("playground"))
-        .output()
-        .unwrap();
-    let errors = String::from_utf8_lossy(&output.stderr);
-    let compiled = artifacts(&String::from_utf8_lossy(&output.stdout));
-    for (i, Snippet { page, compiles, .. }) in snippets.iter().enumerate() {
-        let has_compiled = compiled.iter().any(|it| it["target"]["name"] == format!("snippet{i}"));
-        assert_eq!(has_compiled, *compiles, "a snippet in {page}:\n{errors}");
+    let crates = crates_of_the_playground(project).arguments();
+    let folder = Fixture::new(&[]);
+    let folder = folder.project().root();
+    for Snippet { page, program, compiles } in snippets {
+        fs::write(folder.join("main.rs"), program).unwrap();
+        let mut rustc = Project::rustc();
+        rustc.current_dir(folder).args(["main.rs", "--edition=2024", "--emit=metadata"]);
+        let output = rustc.args(&crates).output().unwrap();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.success(), *compiles, "a snippet in {page}:\n{errors}");
     }
 }
 

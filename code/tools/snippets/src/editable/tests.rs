@@ -218,11 +218,8 @@ fn the_file_of_an_algorithm_runs_on_the_playground() {
         .unwrap()
         .bundle
         .unwrap();
-    let (folder, crates) = (
-        Fixture::new(&[]),
-        crate::externs::Externs::build(&project).unwrap().without("distsys").without("notebook"),
-    );
-    let program = crates
+    let folder = Fixture::new(&[]);
+    let program = crate::bundle::tests::crates_of_the_playground(&project)
         .compile_program(folder.project().root(), &crate::program::for_playground(&code, &bundle))
         .unwrap();
     let output = std::process::Command::new(program).output().unwrap();
