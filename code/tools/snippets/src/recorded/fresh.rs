@@ -20,6 +20,9 @@ use crate::run_buttons::{Buttons, Runnable, programs};
 /// The beginning of a line with a verdict.
 const VERDICT: &str = "@verdict ";
 
+/// A sample has one of this many snippets.
+const STRIDE: usize = 5;
+
 /// A snippet that can be run.
 struct Snippet {
     page: String,
@@ -33,13 +36,16 @@ struct Snippet {
 
 /// Returns the snippets that have no recording, and the recordings that have no snippet. Compiles nothing.
 pub fn stale(project: &Project, pages: &[Page]) -> Result<Vec<Problem>> {
-    let mut recorded = read(project)?;
+    Ok(stale_among(read(project)?, &snippets(project, pages)))
+}
+
+fn stale_among(mut recorded: Recordings, snippets: &[Snippet]) -> Vec<Problem> {
     let mut problems = Vec::new();
-    for Snippet { page, line, hash, .. } in snippets(project, pages) {
-        if recorded.remove(&hash).is_none_or(|old| old.page != page) {
+    for Snippet { page, line, hash, .. } in snippets {
+        if recorded.remove(hash).is_none_or(|old| old.page != *page) {
             problems.push(Problem::at(
-                &page,
-                line,
+                page,
+                *line,
                 "the output of this snippet, as it is now, is not recorded",
             ));
         }
@@ -49,7 +55,7 @@ pub fn stale(project: &Project, pages: &[Page]) -> Result<Vec<Problem>> {
     let gone =
         |old: &Recording| Problem::new(FILE, format!("{} has no such snippet any more", old.page));
     problems.extend(recorded.values().map(gone));
-    Ok(problems)
+    problems
 }
 
 /// Records the snippets that have no recording, or `all` of them. Asks for the `externs` only if there is one.
@@ -67,7 +73,7 @@ pub fn bless(
         recordings.insert(hash.clone(), Recording { page, output: old[&hash].output.clone() });
     }
     if !due.is_empty() {
-        recordings.extend(run(project, &due, &externs()?)?);
+        recordings.extend(run(project, &due, &externs()?, &Recordings::new())?);
     }
     if old == recordings {
         return Ok(false);
@@ -82,12 +88,35 @@ pub fn check(
     pages: &[Page],
     externs: &Externs,
 ) -> Result<(usize, Vec<Problem>)> {
+    compare(project, pages, externs, 1, &Recordings::new())
+}
+
+/// Like [`check`], but runs only a sample. The hashes still show that each other recording was made
+/// with exactly the code that its snippet reaches now.
+pub fn check_sample(
+    project: &Project,
+    pages: &[Page],
+    externs: &Externs,
+) -> Result<(usize, Vec<Problem>)> {
+    compare(project, pages, externs, STRIDE, &read(project)?)
+}
+
+/// Runs one of each `stride` snippets. `earlier` is as for [`run`].
+fn compare(
+    project: &Project,
+    pages: &[Page],
+    externs: &Externs,
+    stride: usize,
+    earlier: &Recordings,
+) -> Result<(usize, Vec<Problem>)> {
     let recorded = read(project)?;
     let snippets = snippets(project, pages);
     let mut passed = 0;
-    let mut problems = stale(project, pages)?;
+    let mut problems = stale_among(recorded.clone(), &snippets);
     problems.iter_mut().for_each(|problem| problem.what += ": run `cargo book bless`");
-    for (snippet, (hash, fresh)) in snippets.iter().zip(run(project, &snippets, externs)?) {
+    let snippets: Vec<_> = snippets.into_iter().step_by(stride).collect();
+    for (snippet, (hash, fresh)) in snippets.iter().zip(run(project, &snippets, externs, earlier)?)
+    {
         match recorded.get(&hash) {
             Some(old) if old.output == fresh.output => passed += usize::from(old.output.is_some()),
             Some(_) => problems.push(Problem::at(
@@ -130,24 +159,29 @@ fn ends_well(Runnable { info, is_starter, .. }: &Runnable) -> bool {
     !is_starter && !info.contains("should_panic") && !info.contains("edition")
 }
 
-/// Returns a recording of each snippet. It has an output if the snippet prints the same whenever it is run.
+/// Returns a recording of each snippet. It has an output if the snippet prints the same whenever it
+/// is run: twice now, or once now and once in its `earlier` recording.
 fn run(
     project: &Project,
     snippets: &[Snippet],
     externs: &Externs,
+    earlier: &Recordings,
 ) -> Result<Vec<(String, Recording)>> {
     let compiled = externs.compile_program(&project.target().join("recorded"), &program(snippets));
     let program = compiled.context("the snippets do not compile as one program")?;
-    let rounds = [outputs(&program, snippets.len())?, outputs(&program, snippets.len())?];
-    let recording = |(i, snippet): (usize, &Snippet)| {
-        // Two runs may read the same time from a clock.
-        let is_steady = rounds[0][i] == rounds[1][i] && !snippet.code.contains("::now()");
-        let output = rounds[0][i].clone().filter(|_| is_steady);
+    let mut recordings = Vec::new();
+    for (number, Snippet { page, code, hash, prints_verdicts, .. }) in snippets.iter().enumerate() {
+        let printed = output_of(&program, number)?;
         let output =
-            if snippet.prints_verdicts { output.as_deref().map(without_runs) } else { output };
-        (snippet.hash.clone(), Recording { page: snippet.page.clone(), output })
-    };
-    Ok(snippets.iter().enumerate().map(recording).collect())
+            if *prints_verdicts { printed.as_deref().map(without_runs) } else { printed.clone() };
+        let is_as_earlier = earlier.get(hash).is_some_and(|old| old.output == output);
+        // Two runs may read the same time from a clock.
+        let is_steady =
+            !code.contains("::now()") && (is_as_earlier || printed == output_of(&program, number)?);
+        let output = output.filter(|_| is_steady);
+        recordings.push((hash.clone(), Recording { page: page.clone(), output }));
+    }
+    Ok(recordings)
 }
 
 /// Removes the run from each verdict in an output, because runs would be most of the file.
@@ -189,15 +223,12 @@ fn program(snippets: &[Snippet]) -> String {
         + "_ => std::process::ExitCode::FAILURE }\n}\n"
 }
 
-/// Returns the output of each snippet; none for a snippet that fails or writes to standard error.
-fn outputs(program: &Path, snippets: usize) -> Result<Vec<Option<String>>> {
-    let output = |i: usize| {
-        let output = Command::new(program).arg(i.to_string()).output();
-        let output = output.with_context(|| program.display().to_string())?;
-        let ended_well = output.status.success() && output.stderr.is_empty();
-        Ok(String::from_utf8(output.stdout).ok().filter(|_| ended_well))
-    };
-    (0..snippets).map(output).collect()
+/// Returns the output of the snippet with this number, unless it fails or writes to standard error.
+fn output_of(program: &Path, number: usize) -> Result<Option<String>> {
+    let output = Command::new(program).arg(number.to_string()).output();
+    let output = output.with_context(|| program.display().to_string())?;
+    let ended_well = output.status.success() && output.stderr.is_empty();
+    Ok(String::from_utf8(output.stdout).ok().filter(|_| ended_well))
 }
 
 #[cfg(test)]
@@ -219,6 +250,24 @@ mod tests {
             ("code/src/lib.rs", ""),
             ("code/tools/snippets/Cargo.toml", ""),
         ])
+    }
+
+    #[test]
+    fn a_sample_notices_a_false_output_of_its_own_and_an_edit_of_any_snippet() {
+        let externs = Externs::default();
+        let fixture = notebook(PAGE);
+        let project = fixture.project();
+        bless(project, &fixture.pages(), false, &|| Ok(externs.clone())).unwrap();
+        let lines = || {
+            let (passed, problems) = check_sample(project, &fixture.pages(), &externs).unwrap();
+            (passed, Vec::from_iter(problems.iter().filter_map(|problem| problem.line)))
+        };
+        assert_eq!(lines(), (1, vec![]));
+
+        let file = project.root().join(FILE);
+        fs::write(&file, fs::read_to_string(&file).unwrap().replace("& 1", "& 0")).unwrap();
+        fs::write(project.src().join("introduction.md"), PAGE.replace("\"2\"", "\"3\"")).unwrap();
+        assert_eq!(lines(), (0, vec![5, 1]));
     }
 
     #[test]
