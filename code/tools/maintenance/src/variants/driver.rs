@@ -1,5 +1,6 @@
 // The fixed part of the program of `../variants.rs`, which adds a `main` that calls `lesson` for each lesson.
 
+use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
@@ -10,13 +11,25 @@ use zoo::Mutant;
 const SEEDS: u64 = 100;
 
 /// The arguments of a call of `assert_guarantees`.
+#[derive(Clone)]
 struct Call {
     scenario: String,
     seeds: Vec<u64>,
     guarantees: Vec<String>,
 }
 
+impl Call {
+    /// Returns whether it plays all runs of another call, and checks all its guarantees.
+    fn includes(&self, other: &Call) -> bool {
+        other.seeds.iter().all(|seed| self.seeds.contains(seed))
+            && other.guarantees.iter().all(|name| self.guarantees.contains(name))
+    }
+}
+
 static CALLS: Mutex<Vec<Call>> = Mutex::new(Vec::new());
+
+/// The calls that have caught each variant in earlier lessons.
+static CAUGHT: Mutex<BTreeMap<&str, Vec<Call>>> = Mutex::new(BTreeMap::new());
 
 /// Records a call of `distsys::search::assert_guarantees` instead of making it.
 fn assert_guarantees(name: &str, seeds: impl IntoIterator<Item = u64>, guarantees: &[&str]) {
@@ -31,8 +44,8 @@ fn lesson(page: &str, variants: &[&str], snippets: fn()) {
     let calls = std::mem::take(&mut *CALLS.lock().unwrap());
     for name in variants {
         let mutant = Mutant::named(name).unwrap();
-        let mut calls = calls.iter().filter(|call| call.scenario == mutant.scenario);
-        if calls.any(|call| fails(mutant, &call.seeds, &call.guarantees)) {
+        let calls: Vec<_> = calls.iter().filter(|call| call.scenario == mutant.scenario).collect();
+        if is_caught(mutant, &calls) {
             println!("caught");
             continue;
         }
@@ -44,6 +57,19 @@ fn lesson(page: &str, variants: &[&str], snippets: fn()) {
         };
         println!("survives\t{page}\tits snippets pass with the broken variant {name}: {advice}");
     }
+}
+
+/// Returns whether one of these calls fails with the variant. Several lessons show the same
+/// variants, so a failure that is known already is not searched for again.
+fn is_caught(mutant: &Mutant, calls: &[&Call]) -> bool {
+    let mut caught = CAUGHT.lock().unwrap();
+    let earlier = caught.entry(mutant.name).or_default();
+    if calls.iter().any(|call| earlier.iter().any(|failed| call.includes(failed))) {
+        return true;
+    }
+    let failed = calls.iter().find(|call| fails(mutant, &call.seeds, &call.guarantees));
+    earlier.extend(failed.map(|&call| call.clone()));
+    failed.is_some()
 }
 
 /// Returns whether the variant breaks one of the guarantees, or panics, in a run with these seeds.
