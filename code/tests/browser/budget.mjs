@@ -8,9 +8,18 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { edited, serveFiles } from "./judged-edits.mjs";
-import { SECONDS_FOR_PROGRAM, SECONDS_OF_YARDSTICK, startPlayground, YARDSTICK } from "./playground.mjs";
+import { startPlayground } from "./playground.mjs";
 import { compileToWasm } from "./wasm-compiler.mjs";
 
+/** The Playground's limit on the wall time of a request. */
+const MOST_SECONDS = 10;
+/** An allowance, not a measurement, for the queue, the container, and cargo's check of its crates. */
+const SECONDS_OF_OVERHEAD = 2;
+const SECONDS_FOR_PROGRAM = MOST_SECONDS - SECONDS_OF_OVERHEAD;
+/** The unit for compiling: what Raft's *Try it* sent at 0711a3a4. It tells a busy machine from a slow program. */
+const YARDSTICK = readFileSync(new URL("yardstick.txt", import.meta.url), "utf8");
+/** The speed of the Playground is unknown. The budget assumes that it compiles the yardstick in this time. */
+const SECONDS_OF_YARDSTICK = 2.4;
 /** For the compiler alone. */
 const MOST_YARDSTICKS = 2;
 /** The time that a wrong edit may add to a harness before its watchdog ends it: `MOST_IN_RUN` in src/harness/watchdog.rs. */

@@ -136,10 +136,12 @@ async function slowReply({ page, programs }) {
 }
 
 async function withoutModule({ page, programs }) {
-    await page.route("**/judge.bin", (route) => route.abort(), { times: 1 });
+    // A route that expires would end the interception while the bundles are still loading.
+    let asked = 0;
+    await page.route("**/judge.bin", (route) => (++asked === 1 ? route.abort() : route.continue()));
     const { program } = programs.get("fifo_link");
     const { verdict } = await judged(page, program, README);
-    assert.match(`${verdict.outcome} ${verdict.judge} ${verdict.remarks}`, /^broken quick .*cannot load its judge/);
+    assert.match(`${verdict.outcome} ${verdict.judge} ${verdict.headline} ${verdict.remarks}`, /^broken quick .*cannot load its judge/);
     assert.equal((await judged(page, program, README)).verdict.judge, "thorough");
 }
 

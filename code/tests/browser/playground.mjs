@@ -1,5 +1,6 @@
 // A stand-in for the Rust Playground on this machine, with its limits and the crate that snippets need. It answers
-// `/evaluate.json` and `/compile` as the Playground does, refusals included.
+// `/evaluate.json` and `/compile` as the Playground does, refusals included. Only the limit on time
+// is left to budget.mjs, because a verdict must not depend on the speed or the load of the machine.
 // @ts-check
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,15 +10,11 @@ import { compileToWasm } from "./wasm-compiler.mjs";
 
 /** The proxy in front of the Playground takes no more, and its refusal lacks the header that would let a page read it. */
 const MOST_BYTES = 1024 * 1024;
-/** The Playground's limit on the wall time of a request. */
-const MOST_SECONDS = 10;
-/** An allowance, not a measurement, for what that time also includes: the queue, starting a container, and cargo's check of hundreds of crates. */
-const SECONDS_OF_OVERHEAD = 2;
-/** For compiler and program. Here it is the time in which they compute or sleep, since the machine may be busy with other things. */
-export const SECONDS_FOR_PROGRAM = MOST_SECONDS - SECONDS_OF_OVERHEAD;
+/** Stops a program that hangs. A request with an endless one may ask for less, with `?seconds=`. */
+const SECONDS_OF_HANG = 300;
 /** The bytes of stdout, and those of stderr. Beyond this limit or that on time, the answer has none of the output. */
 export const MOST_OUTPUT = 640 * 1024;
-const SECONDS_BETWEEN_LOOKS = 0.02;
+const SECONDS_BETWEEN_LOOKS = 0.1;
 const MOST_MEMORY = 512 * 1024 * 1024;
 /** Linux's flag of a new process that has yet to start its program. It reports its parent's memory, which must not count twice. */
 const FORKED_WITHOUT_EXEC = 0x40;
@@ -33,11 +30,6 @@ codegen-units = 1
 incremental = false
 [workspace]
 `;
-
-/** The unit of the budget for compiling: what Raft's *Try it* sent at 0711a3a4. It tells a busy machine from a slow program. */
-export const YARDSTICK = readFileSync(new URL("yardstick.txt", import.meta.url), "utf8");
-/** The speed of the Playground is unknown. The budget assumes that it compiles the yardstick in this time. */
-export const SECONDS_OF_YARDSTICK = 2.4;
 
 /** @typedef {{ path?: string, bytes: number, seconds: number, memory: number, reply?: string }} Used what a program took */
 
@@ -57,9 +49,6 @@ export async function startPlayground(folder, lock) {
         if (built.status !== 0) throw new Error(`the crates of the Playground do not compile:\n${built.stderr}`);
     }
 
-    // A verdict must not depend on the machine of the tests, so a slower one gets more processor time.
-    const slowness = Math.max(1, (await evaluate(folder, YARDSTICK, Infinity)).seconds / SECONDS_OF_YARDSTICK);
-
     /** The time and memory of each program, in order. @type {Used[]} */
     const used = [];
     /** One program at a time. @type {Promise<unknown>} */
@@ -77,11 +66,12 @@ export async function startPlayground(folder, lock) {
         const asked = JSON.parse(body.toString());
         const { code, tests } = asked;
         const key = JSON.stringify([request.url, code, tests]);
+        const mostSeconds = Number(new URL(request.url ?? "/", "http://x").searchParams.get("seconds") ?? SECONDS_OF_HANG);
         /** @type {() => Promise<any>} */
-        const compile = () => compileToWasm(join(folder, "wasm"), asked, (command, cwd, env) => limited(command, cwd, slowness, env));
+        const compile = () => compileToWasm(join(folder, "wasm"), asked, (command, cwd, env) => limited(command, cwd, mostSeconds, env));
         let run = runs.get(key);
         if (!run) {
-            run = turn.then(() => (request.url === "/compile" ? compile() : evaluate(folder, code, slowness, tests)));
+            run = turn.then(() => (request.url === "/compile" ? compile() : evaluate(folder, code, mostSeconds, tests)));
             runs.set(key, run);
             turn = run;
         }
@@ -101,17 +91,17 @@ function environment(folder) {
     return { ...rest, CARGO_TARGET_DIR: join(folder, "target") };
 }
 
-/** Compiles and runs a program. @param {string} folder @param {string} code @param {number} slowness @param {boolean} [tests] */
-async function evaluate(folder, code, slowness, tests) {
+/** Compiles and runs a program. @param {string} folder @param {string} code @param {number} mostSeconds @param {boolean} [tests] */
+async function evaluate(folder, code, mostSeconds, tests) {
     writeFileSync(join(folder, "src/main.rs"), code);
-    const { status, stdout, stderr, refusal, seconds, memory } = await limited(["cargo", tests ? "test" : "run"], folder, slowness);
+    const { status, stdout, stderr, refusal, seconds, memory } = await limited(["cargo", tests ? "test" : "run"], folder, mostSeconds);
     if (refusal) return { answer: { error: refusal }, seconds, memory };
     const result = status === 0 ? stdout : stderr + stdout;
     return { answer: { result, error: status === 0 ? null : result }, seconds, memory };
 }
 
-/** Runs a command within the Playground's limits. @param {string[]} command @param {string} folder @param {number} slowness @param {Record<string, string>} [env] */
-async function limited([program, ...words], folder, slowness, env) {
+/** Runs a command within the Playground's limits. @param {string[]} command @param {string} folder @param {number} mostSeconds @param {Record<string, string>} [env] */
+async function limited([program, ...words], folder, mostSeconds, env) {
     const child = spawn(program, words, { cwd: folder, env: { ...environment(folder), ...env }, detached: true });
     /** @type {string | undefined} */
     let refusal;
@@ -132,30 +122,19 @@ async function limited([program, ...words], folder, slowness, env) {
             if (bytes > MOST_OUTPUT) kill(`Generated ${bytes} bytes of output, exiting`);
         });
     }
-    let [seconds, memory, slept] = [0, 0, 0];
+    let [seconds, memory] = [0, 0];
+    const limit = setTimeout(() => kill("The operation timed out"), mostSeconds * 1000);
     const watch = setInterval(() => {
         const now = family(child.pid ?? 0);
-        // Once cargo has printed this, it has become the program. Until then, it sleeps while the compiler works.
-        if (output.stderr.includes("Running `") && isAsleep(child.pid ?? 0)) slept += SECONDS_BETWEEN_LOOKS;
         seconds = Math.max(seconds, now.seconds);
         memory = Math.max(memory, now.memory);
-        if (seconds / slowness + slept > SECONDS_FOR_PROGRAM) kill("The operation timed out");
         // The kernel ends such a program, so the Playground sees an ordinary failure.
-        else if (memory > MOST_MEMORY) kill(undefined);
+        if (memory > MOST_MEMORY) kill(undefined);
     }, SECONDS_BETWEEN_LOOKS * 1000);
     const status = await new Promise((done) => child.on("close", done));
+    clearTimeout(limit);
     clearInterval(watch);
     return { status, ...output, refusal, seconds, memory };
-}
-
-/** Returns whether all threads of a process sleep, and do not merely wait for a processor. @param {number} id */
-function isAsleep(id) {
-    try {
-        return readdirSync(`/proc/${id}/task`).every((thread) => readFileSync(`/proc/${id}/task/${thread}/stat`, "utf8").includes(") S "));
-    } catch {
-        // It has ended meanwhile.
-        return false;
-    }
 }
 
 /** The processor time of a process and of all below it, and the memory that they have now. @param {number} root */

@@ -22,6 +22,8 @@ import { testStockPython } from "./stock-python.mjs";
 
 /** Of these pages, the first snippet is run where not all are. */
 const FEW = ["ch01-introduction/1.2-computer-networking", "ch06-consensus/6.2-raft", "my-code"];
+/** The only program that exceeds a limit on time on every machine. */
+const ENDLESS = "fn main() { loop { std::hint::spin_loop(); } }";
 
 /** Builds the notebook, and returns its folder. @param {string} root */
 function build(root) {
@@ -77,7 +79,8 @@ export async function testPublished({ root, all, browser, test }) {
     await context.addInitScript(() => (AbortSignal.timeout = () => new AbortController().signal));
     await context.route("https://play.rust-lang.org/**", async (route) => {
         const request = route.request();
-        const answer = await fetch(new URL(new URL(request.url()).pathname, playground.url), {
+        const limit = request.postData()?.includes(ENDLESS) ? "?seconds=1" : "";
+        const answer = await fetch(playground.url + new URL(request.url()).pathname + limit, {
             method: request.method(),
             headers: { "Content-Type": "application/json" },
             body: request.postData(),
@@ -168,7 +171,7 @@ export async function testPublished({ root, all, browser, test }) {
                 /** @type {any} */ (window).ace.edit(element).setValue(code, -1);
             }, code);
         await editorIn(snippet);
-        await edit("fn main() { loop { std::hint::spin_loop(); } }");
+        await edit(ENDLESS);
         assert.match((await press(snippet)).text, /^The Rust Playground gave up: it has 10 s/);
         await edit(`fn main() {}\n// ${"x".repeat(1 << 20)}`);
         assert.match((await press(snippet)).text, /^This snippet is too long/);
