@@ -139,6 +139,25 @@ export async function testDesign({ root, open, test, each, barriers }) {
         }),
     );
 
+    // A rule with `:has()` whose last part names no tag, class or attribute has this effect.
+    await test("a new element, as in each frame of a lab, does not make the browser restyle the whole page", async () => {
+        const { page } = await open("ch04-broadcast/4.1-logical-time", { width: 390 });
+        await page.locator(".stamps-bar").first().waitFor();
+        const browser = page.context().browser() ?? assert.fail();
+        await browser.startTracing(page, { categories: ["devtools.timeline"] });
+        await page.locator(".stamps-bar").first().evaluate((bar) => {
+            bar.getBoundingClientRect();
+            console.timeStamp("before");
+            bar.appendChild(document.createElement("span")).getBoundingClientRect();
+        });
+        /** @type {{ name: string, ts: number, pid: number, args: { elementCount: number } }[]} */
+        const events = JSON.parse(String(await browser.stopTracing())).traceEvents;
+        const before = events.find(({ name }) => name === "TimeStamp") ?? assert.fail("the trace lacks the mark");
+        const [restyling] = events.filter(({ name, pid, ts }) => name === "UpdateLayoutTree" && pid === before.pid && ts >= before.ts).sort((a, b) => a.ts - b.ts);
+        const [restyled, shown] = [restyling.args.elementCount, await page.evaluate(() => [...document.querySelectorAll("body *")].filter((it) => it.checkVisibility()).length)];
+        assert.ok(restyled < shown / 2, `${restyled} of ${shown} elements are restyled`);
+    });
+
     await test("the sidebar opens on all chapters, Review and Glossary, and always shows the current page", async () => {
         const { page } = await open("index", { width: 1280 });
         const front = page.url();
