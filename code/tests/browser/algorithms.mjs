@@ -1,5 +1,6 @@
 // Tests of the columns and the tabs for pseudocode and Rust, and of the mark for what is beyond the course.
 import assert from "node:assert/strict";
+import { AT_LENGTH } from "./clock.mjs";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -64,7 +65,7 @@ export async function testAlgorithms({ open, test, barriers }) {
             assert.ok(counts[chosen] >= 3 && counts[1 - chosen] === 0, `${name}: ${counts}`);
         }
         await page.addInitScript(() => (window.print = () => {}));
-        await page.goto(new URL("../print.html", page.url()).href, { timeout: 300_000 });
+        await page.goto(new URL("../print.html", page.url()).href, AT_LENGTH);
         assert.ok((await visible(page)).every((count) => count >= 37));
     });
 

@@ -28,7 +28,7 @@ const SECONDS_OF_ACCIDENT = 2.5;
 const MOST_YARDSTICKS_WITH_RUN = (SECONDS_FOR_PROGRAM - SECONDS_OF_ACCIDENT) / SECONDS_OF_YARDSTICK;
 const MOST_MEGABYTES = 400;
 /** Times vary by a fifth, so a program fails only if it is too slow this many times in a row. The table has the mean. */
-const TRIES = Number(process.env.TRIES ?? 4);
+const TRIES = 4;
 
 const [site, pages = "", pattern = ""] = process.argv.slice(2);
 const folder = join(site, "../playground/stand-in");

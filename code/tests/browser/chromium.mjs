@@ -2,6 +2,7 @@
 // @ts-check
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { skip } from "./needs.mjs";
 
 /** The shell comes first, because it builds no window around each page. */
 const NAMES = ["chromium-headless-shell", "chromium", "google-chrome"];
@@ -9,14 +10,14 @@ const NAMES = ["chromium-headless-shell", "chromium", "google-chrome"];
 /** Returns the browser, or ends the program with a line that says what is missing. @param {string} purpose */
 export async function launch(purpose) {
     /** @param {string} why @returns {never} */
-    const skip = (why) => {
-        console.log(`skipped: ${purpose}: ${why}`);
+    const giveUp = (why) => {
+        skip(purpose, why);
         process.exit(0);
     };
     const folders = (process.env.PATH ?? "").split(delimiter);
     const usual = NAMES.flatMap((name) => folders.map((folder) => join(folder, name)));
     const executablePath = (process.env.CHROMIUM ? [process.env.CHROMIUM] : usual).find(existsSync);
-    if (!executablePath) skip("no Chromium was found (CHROMIUM names one)");
-    const { chromium } = await import("playwright-core").catch(() => skip("run `npm ci` first"));
+    if (!executablePath) giveUp("no Chromium was found (CHROMIUM names one)");
+    const { chromium } = await import("playwright-core").catch(() => giveUp("run `npm ci` first"));
     return chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic", "--disable-sync"] });
 }

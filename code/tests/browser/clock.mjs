@@ -4,6 +4,10 @@
 
 /** @typedef {import("playwright-core").Page} Page */
 
+/** The real milliseconds after which a wait counts as a hang. */
+export const PATIENCE = Number(process.env.PATIENCE ?? 120_000);
+/** The options of a wait for a compiler or a judge, which may have a queue. */
+export const AT_LENGTH = { timeout: 5 * PATIENCE };
 /** The milliseconds of a skipped frame. No animation of the notebook moves further in one frame. */
 const FRAME = 100;
 /** The frames that are skipped between two looks at the page. Every sentence stays longer, even at the fast speed. */
@@ -52,10 +56,10 @@ export async function skip(page, milliseconds, times = 1) {
 /**
  * Skips frame after frame until there is such an element, or none.
  * @param {import("playwright-core").Locator} locator
- * @param {{ isGone?: boolean, patience?: number }} [how] the patience is in real milliseconds
+ * @param {{ isGone?: boolean }} [how]
  */
-export async function skipUntil(locator, { isGone = false, patience = 90_000 } = {}) {
-    const end = Date.now() + patience;
+export async function skipUntil(locator, { isGone = false } = {}) {
+    const end = Date.now() + PATIENCE;
     while ((await locator.count()) > 0 === isGone) {
         if (Date.now() > end) throw new Error(`${locator} never ${isGone ? "goes" : "comes"}`);
         await skip(locator.page(), FRAME, STRIDE);

@@ -4,8 +4,11 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { AT_LENGTH } from "./clock.mjs";
 import { codeOf, inView, opened, press, retype } from "./editor-hands.mjs";
+import { skip } from "./needs.mjs";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -18,7 +21,7 @@ const DESIGN = readFileSync(new URL("../../harnesses/other-designs/fifo.rs", imp
 /** Presses Run, and returns the outcome. @param {Locator} box */
 async function run(box) {
     await press(box, "Run");
-    await box.locator(".program-output[aria-busy=false]").waitFor({ timeout: 330_000 });
+    await box.locator(".program-output[aria-busy=false]").waitFor(AT_LENGTH);
     return box.locator(".report").getAttribute("data-outcome");
 }
 
@@ -44,7 +47,6 @@ export async function testEditing({ visit, test, where }) {
         assert.match(await box.locator(".report").innerText(), /deliver.*buffer/s);
         await press(box, "Undo changes");
         assert.equal(await box.locator(".program-status").innerText(), "The code has changed since this report.");
-        await page.close();
     });
 
     await test(sweep(`${where}: editing a file of Raft gives errors with the editor's lines`, where === "served"), async () => {
@@ -61,15 +63,13 @@ export async function testEditing({ visit, test, where }) {
         assert.equal(await run(box), "invalid");
         assert.match(await box.locator(".report-output").innerText(), /^error: .*delimiter.*\n *--> log\.rs:/);
         await press(box, "Undo changes");
-        await page.close();
     });
 
-    await test(sweep(`${where}: editing a starter into another design passes`, where === "published"), async () => {
+    await test(sweep(`${where}: editing a starter into another design passes`), async () => {
         const page = await visit(FIFO);
         const box = await opened(page.locator(".editable-program").first());
         await retype(box, await codeOf(box), DESIGN);
         assert.equal(await run(box), "holds");
-        await page.close();
     });
 }
 
@@ -91,7 +91,7 @@ export async function testServedRecording({ open, test }) {
         assert.deepEqual([await run(box), starts], ["broken", 0]);
         const headline = await box.locator(".report-headline").innerText();
         await press(box, "Take over");
-        await box.locator(".lab:not(.run-view) svg").first().waitFor({ timeout: 330_000 });
+        await box.locator(".lab:not(.run-view) svg").first().waitFor(AT_LENGTH);
         isEdited = true;
         assert.deepEqual([await run(box), starts], ["broken", 1]);
         assert.equal(await box.locator(".report-headline").innerText(), headline);
@@ -111,22 +111,15 @@ async function serveWithMdbook(root, folder) {
     return { url: `http://127.0.0.1:${port}/`, stop: () => server.kill() };
 }
 
-/** Runs the tests under stock `mdbook serve`, in a context that has a Playground. */
-export async function testEditingUnderMdbook({ root, folder, context, test }) {
-    if (spawnSync("mdbook", ["--version"]).error) return console.log("skipped editing under mdbook serve: it needs mdBook on the PATH");
+/** Runs the tests under stock `mdbook serve`. */
+export async function testEditingUnderMdbook({ root, folder, visit: visitAt, test }) {
+    if (spawnSync("mdbook", ["--version"]).error) return skip("editing under mdbook serve", "it needs mdBook on the PATH");
     let server;
     const visit = async (path) => {
         // mdBook builds the whole notebook, so it starts only if one of the tests is selected.
-        server ??= await serveWithMdbook(root, folder);
-        return visitor(context, server.url)(path);
+        server ??= await serveWithMdbook(root, join(folder, "../playground/served"));
+        return visitAt(path, server.url);
     };
     await testEditing({ visit, test, where: "published by mdbook serve" });
     server?.stop();
 }
-
-/** Returns a function that opens a page of a site. */
-export const visitor = (context, url) => async (path) => {
-    const page = await context.newPage();
-    await page.goto(`${url}${path}.html`);
-    return page;
-};

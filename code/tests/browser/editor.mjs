@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { runInNewContext } from "node:vm";
+import { drawn } from "./clock.mjs";
 import { codeOf, inView, opened, press, retype, stateOf } from "./editor-hands.mjs";
 import { sweep } from "./sweeps.mjs";
 
@@ -50,11 +51,15 @@ async function testListings({ open, test }) {
         await box.locator("> summary").click();
         const word = box.locator(".algorithm .hljs-keyword", { hasText: "while" });
         await word.evaluate((it) => it.scrollIntoView({ block: "center", behavior: "instant" }));
-        const before = await word.boundingBox();
+        // Until the click, the opened fold may still align its columns, and Playwright may scroll.
+        await word.evaluate((it) => addEventListener("pointerdown", () => Reflect.set(window, "clicked", it.getBoundingClientRect().toJSON()), { once: true }));
         await word.click({ position: { x: 1, y: 5 } });
+        /** @type {DOMRect} */
+        const before = await page.evaluate("clicked");
         await page.keyboard.type("s; ");
         await (await held).continue();
         assert.match(await codeOf(box), /\n {8}s; while let/);
+        await drawn(page);
         const after = await box.locator(".tok-keyword", { hasText: "while" }).boundingBox();
         assert.ok(before && after && Math.abs(after.y - before.y) < 4, `from ${before?.y} to ${after?.y}`);
         assert.equal(await box.locator(".algorithm pre:visible").count(), 0, "the Rust is shown once");

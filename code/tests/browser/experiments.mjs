@@ -290,13 +290,16 @@ async function splitVotes(tools) {
     assert.match(await box.locator(".report-headline").innerText(), /split the votes/);
 }
 
-export const EXPERIMENTS = {
-    "the experiment finds the guilty change, with the editor's lines, and the code stays": guiltyChange,
+export const WITHOUT_PAGE = {
     "the search for a guilty change always ends with a true answer": allSearches,
     "the search claims only what its trials have shown": onlyWhatWasShown,
     "a line that is commented out keeps its place, and a statement with other line breaks is no change": placesOfPassages,
     "any passages of any edit can be undone": randomEdits,
-    "changes on neighbouring lines are tried apart, and effects are told in their order": neighbours,
+};
+
+export const EXPERIMENTS = {
+    "the experiment finds the guilty change, with the editor's lines, and the code stays": guiltyChange,
+    [sweep("changes on neighbouring lines are tried apart, and effects are told in their order")]: neighbours,
     [sweep("a print can be the guilty change")]: guiltyPrint,
     [sweep("a change of several lines is named with all of them")]: severalLines,
     [sweep("two mistakes are both named")]: twoMistakes,

@@ -10,6 +10,8 @@ import { once } from "node:events";
 
 /** @type {Record<string, string>} */
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
+/** The lesson with a Run button that loads soonest. */
+export const SHORT_LESSON = "ch01-introduction/1.1-about-distributed-systems";
 const SCRIPTS = ["program", "diagnostics", "playground", "local", "judge"].map((name) => `../edit/${name}`);
 
 /** Serves the files of a folder. @param {string} folder */
@@ -29,7 +31,7 @@ export async function serveFiles(folder) {
 export function usePlayground(context, playground) {
     return context.addInitScript((playground) => {
         Object.assign(window, { notebook: { playground } });
-        // The stand-in has its own limit. On a busy machine, the page's limit in wall time would expire before it.
+        // On a busy machine, the page's limit in wall time would expire.
         AbortSignal.timeout = () => new AbortController().signal;
     }, playground);
 }
@@ -60,9 +62,9 @@ export function edited(program, edits) {
     return files;
 }
 
-/** Opens a page with the scripts that judge. @param {Page} page @param {string} url of the site @param {string} path */
-export async function openForJudging(page, url, path) {
-    await page.goto(url + path);
+/** Opens a page with the scripts that judge. @param {Page} page @param {string} url of the site */
+export async function openForJudging(page, url) {
+    await page.goto(`${url}${SHORT_LESSON}.html`);
     await page.addScriptTag({ url: `${url}lab/scripts.js` });
     await page.evaluate(`labLoad(${JSON.stringify(SCRIPTS)})`);
 }

@@ -1,29 +1,15 @@
 // The judge of a published site and that of `cargo book serve` give the same report: `SITE=FOLDER [ONLY=PATTERN] node judges.mjs`.
 // It tries a mutant in each program and a correct edit in each topic, and prints a table with the costs, in processor time.
-import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { createInterface } from "node:readline";
 import { isDeepStrictEqual } from "node:util";
 import { gzipSync } from "node:zlib";
 import { judged, openForJudging } from "./judged-edits.mjs";
+import { serveNotebook } from "./programs.mjs";
 import { shownReport, untruths } from "./report-truth.mjs";
-import { judgingPage, mutantsAsEdits, ROOT } from "./suggested-edits.mjs";
+import { judgingPage, mutantsAsEdits } from "./suggested-edits.mjs";
 
 const { SITE: site, ONLY: pattern = "" } = process.env;
 const { browser, page, programs, playground } = await judgingPage(site);
-
-async function servedPage() {
-    const server = spawn("cargo", ["book", "serve", "--port", "0"], { cwd: ROOT, stdio: ["ignore", "pipe", "ignore"] });
-    process.on("exit", () => server.kill());
-    for await (const line of createInterface({ input: server.stdout })) {
-        const url = /at (http:\S+\/)/.exec(line)?.[1];
-        if (!url) continue;
-        const served = await browser.newPage();
-        await openForJudging(served, url, programs.get("fifo_link").page);
-        return served;
-    }
-    throw new Error("the server ended before it gave its address");
-}
 
 /** Returns one edit for each key, the first. */
 const oneForEach = (edits, keyOf) => [...new Map(edits.toReversed().map((it) => [keyOf(it), it])).values()].reverse();
@@ -58,7 +44,8 @@ async function timed(page, { harness, edits }) {
 /** Returns the names of the fields in which two values differ. */
 const differences = (a, b) => Object.keys({ ...a, ...b }).filter((key) => !isDeepStrictEqual(a?.[key], b?.[key]));
 
-const served = await servedPage();
+const served = await browser.newPage();
+await openForJudging(served, (await serveNotebook()).url);
 const cases = [...oneForEach(mutantsAsEdits(programs), (it) => it.harness), ...correctEdits(), ...OF_ALGORITHMS].filter((it) => `${it.name} in ${it.harness}`.match(pattern));
 // Neither the server's first build nor the first start of the page's module belongs to an edit.
 for (const judge of [served, page]) await timed(judge, { harness: "fifo_link", edits: [["fifo.rs", "while let", "if  let"]] });

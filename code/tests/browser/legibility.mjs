@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { labelFaults } from "./label-faults.mjs";
 import { sweep } from "./sweeps.mjs";
-import { PATIENCE, Visitor } from "./visitor.mjs";
+import { Visitor } from "./visitor.mjs";
 
 const [LAPTOP, PHONE, SMALL_PHONE] = [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 360, height: 740 }];
 const DIAGRAM = ".lab-diagram .run-box > svg";
@@ -243,15 +243,8 @@ async function noticing(page) {
 }
 
 /** Tests a built site. */
-export async function testLegibility({ browser, folder, test, url }) {
-    const onScreen = async (viewport, body) => {
-        const context = await browser.newContext({ viewport, baseURL: url, reducedMotion: "reduce", hasTouch: viewport !== LAPTOP });
-        context.setDefaultTimeout(PATIENCE);
-        const [page, errors] = [await context.newPage(), []];
-        page.on("pageerror", (error) => errors.push(String(error)));
-        await body(page).finally(() => context.close());
-        assert.deepEqual(errors, []);
-    };
+export async function testLegibility({ newPage, folder, test, each, url }) {
+    const onScreen = async (viewport, body) => body(await newPage({ viewport, baseURL: url, reducedMotion: "reduce", hasTouch: viewport !== LAPTOP }));
     const verdicts = recordedVerdicts(folder);
     const riddles = readdirSync(join(folder, "zoo")).filter((file) => file.endsWith(".html")).map((file) => `zoo/${file.slice(0, -".html".length)}`);
     const report = async (page, { name, verdict }, counter) => showVerdict(page, verdict).then(() => reportFaults(page, name, counter));
@@ -262,14 +255,14 @@ export async function testLegibility({ browser, folder, test, url }) {
         "reports": [verdicts, verdicts.filter(({ name }) => /^(raft\.|two_phase)/.test(name)).filter((_, place) => place % 2 === 0), 160, report],
     };
     for (const [kind, [all, sample, least, measure]] of Object.entries(kinds)) {
-        for (const [screen, isSample] of [[LAPTOP, true], [PHONE, true], [LAPTOP, false], [PHONE, false], [SMALL_PHONE, false]]) {
-            await test(sweep(`published diagrams: ${isSample ? "some" : "all"} ${kind} are legible at ${screen.width} pixels`, isSample), () => onScreen(screen, async (page) => {
+        // The sample is on a phone, where labels have the least room.
+        await each([[PHONE, true], [LAPTOP, false], [PHONE, false], [SMALL_PHONE, false]], ([screen, isSample]) =>
+            test(sweep(`published diagrams: ${isSample ? "some" : "all"} ${kind} are legible at ${screen.width} pixels`, isSample), () => onScreen(screen, async (page) => {
                 const [faults, counter] = [[], { pictures: 0 }];
                 for (const one of isSample ? sample : all) faults.push(...await measure(page, one, counter));
                 assert.ok(faults.length === 0, faults.join("\n"));
                 assert.ok(counter.pictures >= (isSample ? 5 : least), `only ${counter.pictures} pictures were measured`);
-            }));
-        }
+            })));
     }
     await test("published diagrams: each kind of fault is noticed", () => onScreen(LAPTOP, noticing));
     await test("published diagrams: a riddle has the full text of an arrow, by touch and by keyboard", () => onScreen(PHONE, selectingInRiddle));

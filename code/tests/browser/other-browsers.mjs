@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { serveFiles } from "./judged-edits.mjs";
+import { skip } from "./needs.mjs";
 import { startPlayground } from "./playground.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
 import { Session } from "./webdriver.mjs";
@@ -102,7 +103,7 @@ async function rust() {
 
 const jobs = [search, lab, zoo, review, python];
 const lacks = lacksWasm();
-if (lacks) console.log(`skipped the judge of a published site in ${engine}: ${lacks}`);
+if (lacks) skip(`the judge of a published site in ${engine}`, lacks);
 else jobs.push(rust);
 let failed = 0;
 for (const job of jobs) {

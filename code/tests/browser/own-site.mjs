@@ -1,17 +1,16 @@
 // An owner drops pages, renames the book and sets mdBook's options. The site must still build, and turn its pages.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { copyOfNotebook, execute, program } from "./programs.mjs";
 import { ask } from "./search.mjs";
 import { sweep } from "./sweeps.mjs";
 
 /** Each site has the lines of SUMMARY.md that it drops, and its keys of `[output.html]`. */
 const SITES = {
     "with folded chapters": {
-        dropped: /\((ch0[3-8]|practice|python|zoo|your-own|engine|for-real)|glossary/,
+        dropped: /\((ch0[2-8]|practice|python|zoo|your-own|engine|for-real|manual)|glossary/,
         options: { "fold.enable": true, "no-section-label": true, "print.page-break": false },
     },
     "without the course": {
@@ -35,17 +34,8 @@ const SITES = {
     "with only their page": { dropped: /\((?!my-code)[^)]*\)|^# [^S]/, options: { theme: "code/my_code" } },
 };
 
-/** Returns the program behind `cargo book build`. */
-function publisher(root) {
-    const options = ["build", "--message-format=json", "--bin", "paper", "--example", "library_for_snippets"];
-    const { stdout } = spawnSync("cargo", options, { cwd: join(root, "code"), encoding: "utf8", maxBuffer: 1 << 26 });
-    return stdout.trim().split("\n").map((line) => JSON.parse(line)).findLast((it) => it.executable).executable;
-}
-
-/** Builds a copy of the notebook in a folder, and returns the folder of its site. */
-function build(root, copy, { dropped, options }) {
-    const filter = (path) => !["target", "node_modules", ".git"].includes(basename(path));
-    cpSync(root, copy, { recursive: true, filter });
+/** Builds a copy of the notebook as `cargo book build` does, and returns the folder of its site. */
+async function build(copy, { dropped, options }) {
     const summary = join(copy, "src/SUMMARY.md");
     let lines = readFileSync(summary, "utf8").split("\n").filter((line) => !dropped.test(line));
     if (!lines.some((line) => line.startsWith("- "))) lines = lines.map((line) => line.trim());
@@ -56,8 +46,8 @@ function build(root, copy, { dropped, options }) {
     for (const [key, value] of Object.entries(options)) {
         env[`MDBOOK_OUTPUT__HTML__${key.replaceAll(".", "__").replaceAll("-", "_").toUpperCase()}`] = JSON.stringify(value);
     }
-    const { status, stderr } = spawnSync(publisher(root), ["build"], { cwd: copy, env, encoding: "utf8" });
-    assert.ok(status === 0 && !/warn/i.test(stderr), stderr);
+    const { stderr } = await execute(await program("paper"), ["build"], { cwd: copy, env });
+    assert.doesNotMatch(stderr, /warn/i);
     return join(copy, "target/book");
 }
 
@@ -65,7 +55,7 @@ function build(root, copy, { dropped, options }) {
 async function turnAllPages(page, site) {
     const [seen, troubles] = [new Set(), []];
     page.on("pageerror", (error) => troubles.push(`${page.url()}: ${error}`));
-    await page.route(/^https?:/, (route) => route.abort());
+    await page.context().route(/^https?:/, (route) => route.abort());
     for (let next = pathToFileURL(join(site, "index.html")).href; next; ) {
         assert.ok(!seen.has(next), `${page.url()} leads back to ${next}`);
         seen.add(next);
@@ -82,23 +72,18 @@ async function turnAllPages(page, site) {
     return seen.size;
 }
 
-export async function testOwnSite({ root, browser, test }) {
+export async function testOwnSite({ newPage, test }) {
     for (const [name, changes] of Object.entries(SITES)) {
         await test(sweep(`an owner's site ${name} builds and turns its pages`, name === "with folded chapters"), async () => {
-            const [copy, page] = [mkdtempSync(join(tmpdir(), "own-site-")), await browser.newPage()];
-            try {
-                const site = build(root, copy, changes);
-                assert.equal(await turnAllPages(page, site), readFileSync(join(copy, "src/SUMMARY.md"), "utf8").match(/\.md\)/g).length);
-                if (changes.options["search.enable"] !== false && !changes.options.search) {
-                    const [first] = await ask(page, "cormorants");
-                    assert.equal(fileURLToPath(new URL(first, page.url())), join(site, "birds.html"));
-                }
-                const print = join(site, "print.html");
-                if (changes.options["print.enable"] !== false) assert.match(readFileSync(print, "utf8"), /<title>Notes of Ann</);
-            } finally {
-                await page.close();
-                rmSync(copy, { recursive: true });
+            await using copy = await copyOfNotebook();
+            const [site, page] = [await build(copy.path, changes), await newPage()];
+            assert.equal(await turnAllPages(page, site), readFileSync(join(copy.path, "src/SUMMARY.md"), "utf8").match(/\.md\)/g).length);
+            if (changes.options["search.enable"] !== false && !changes.options.search) {
+                const [first] = await ask(page, "cormorants");
+                assert.equal(fileURLToPath(new URL(first, page.url())), join(site, "birds.html"));
             }
+            const print = join(site, "print.html");
+            if (changes.options["print.enable"] !== false) assert.match(readFileSync(print, "utf8"), /<title>Notes of Ann</);
         });
     }
 }

@@ -4,10 +4,12 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 import { join } from "node:path";
+import { AT_LENGTH } from "./clock.mjs";
 import { DIFFERENCES } from "./differences.mjs";
 import { opened, press, retype } from "./editor-hands.mjs";
-import { EXPERIMENTS } from "./experiments.mjs";
+import { EXPERIMENTS, WITHOUT_PAGE } from "./experiments.mjs";
 import { judged, openForJudging, programsIn, usePlayground } from "./judged-edits.mjs";
+import { skip } from "./needs.mjs";
 import { shownReport } from "./report-truth.mjs";
 import { sweep } from "./sweeps.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
@@ -28,20 +30,20 @@ async function recordedVerdicts({ page, programs, requests, url }) {
     assert.equal((await judged(page, programs.get("fifo_link-starter").program, [], { isFresh: false })).verdict.outcome, "broken");
     assert.deepEqual(requests, []);
     assert.deepEqual((await page.evaluate("performance.getEntriesByType('resource').map((it) => it.name)")).filter((it) => it.endsWith("judge.bin") || !it.startsWith(url)), []);
-    assert.deepEqual(recorded, (await judged(page, program, edit)).verdict, "run `.ci/run record-verdicts`");
+    assert.deepEqual(recorded, (await judged(page, program, edit)).verdict, "run `BLESS=1 .ci/run judges`");
     assert.ok(recorded.run.effects.some(([, , { line }]) => line === lineOf(program, "ctx.deliver") + 2));
 }
 
 async function fromDisk({ page, programs, folder }) {
-    const { program, page: path } = programs.get("fifo_link");
+    const { program } = programs.get("fifo_link");
     await page.route("**/evaluate.json", (route) => route.fulfill(QUICK_PASS));
-    await openForJudging(page, `${pathToFileURL(join(folder, "/"))}`, path);
+    await openForJudging(page, `${pathToFileURL(join(folder, "/"))}`);
     assert.equal((await judged(page, program, README, { isFresh: false })).verdict.outcome, "broken");
     assert.match(String((await judged(page, program, README)).verdict.remarks), /quick runs took over.*web server/);
 }
 
 async function fewRequests({ page, programs, requests, url }) {
-    const { program, page: path } = programs.get("fifo_link");
+    const { program } = programs.get("fifo_link");
     let [open, most] = [0, 0];
     await page.route("**/compile", async (route) => {
         most = Math.max(most, ++open);
@@ -52,7 +54,7 @@ async function fewRequests({ page, programs, requests, url }) {
     const typo = [["fifo.rs", "while let", "whil let"]];
     const verdicts = await Promise.all([README, typo, README, typo].map((edit) => judged(page, program, edit)));
     assert.deepEqual(verdicts.map(({ verdict }) => verdict.outcome), ["broken", "invalid", "broken", "invalid"]);
-    await openForJudging(page, url, path);
+    await openForJudging(page, url);
     assert.equal((await judged(page, program, README)).verdict.outcome, "broken");
     assert.deepEqual([most, requests], [1, ["/compile", "/compile"]]);
 }
@@ -180,8 +182,8 @@ async function takeOver({ page, url }) {
     await press(box, "Back to the judged run");
 }
 
-function fewWarnings({ folder }) {
-    const warning = [...programsIn(folder)].filter(([, { program }]) => program.isSlow || (program.words.includes("local-only") && !program.judge?.guest));
+function fewWarnings(programs) {
+    const warning = [...programs].filter(([, { program }]) => program.isSlow || (program.words.includes("local-only") && !program.judge?.guest));
     assert.ok(warning.length <= 8, String(warning.map(([name]) => name)));
 }
 
@@ -203,30 +205,22 @@ const TESTS = {
     "each step shows as it passes, and Stop keeps them and ends the workers": stepsAndStop,
     [sweep("an edited harness gets its own runs after a pass")]: editedHarness,
     "a run can be taken over": takeOver,
-    "at most eight programs warn": fewWarnings,
     ...DIFFERENCES,
     ...EXPERIMENTS,
 };
 
-export async function testPageJudge({ browser, folder, playground, test, url }) {
-    const lacks = lacksWasm();
-    if (lacks) return console.log(`skipped the judge of a published site: ${lacks}`);
+export async function testPageJudge({ newPage, folder, playground, test, each, url }) {
     const programs = programsIn(folder);
-    for (const [name, body] of Object.entries(TESTS)) {
-        await test(`published: judge: ${name}`, async () => {
-            const context = await browser.newContext();
-            context.setDefaultTimeout(300_000);
-            try {
-                await usePlayground(context, playground.url);
-                const [page, requests, errors] = [await context.newPage(), [], []];
-                page.on("request", (request) => request.method() === "POST" && requests.push(new URL(request.url()).pathname));
-                page.on("pageerror", (error) => errors.push(String(error)));
-                await openForJudging(page, url, programs.get("fifo_link").page);
-                await body({ page, programs, requests, folder, url });
-                assert.deepEqual(errors, []);
-            } finally {
-                await context.close();
-            }
-        });
-    }
+    const withoutPage = { "at most eight programs warn": () => fewWarnings(programs), ...WITHOUT_PAGE };
+    for (const [name, body] of Object.entries(withoutPage)) await test(`published: judge: ${name}`, body);
+    const lacks = lacksWasm();
+    if (lacks) return skip("the judge of a published site", lacks);
+    await each(Object.entries(TESTS), ([name, body]) => test(`published: judge: ${name}`, async () => {
+        const [page, requests] = [await newPage(), []];
+        page.setDefaultTimeout(AT_LENGTH.timeout);
+        await usePlayground(page.context(), (await playground()).url);
+        page.on("request", (request) => request.method() === "POST" && requests.push(new URL(request.url()).pathname));
+        await openForJudging(page, url);
+        await body({ page, programs, requests, folder, url });
+    }));
 }

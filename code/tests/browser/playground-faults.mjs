@@ -5,7 +5,6 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { codeOf, press, retype } from "./editor-hands.mjs";
 import { editorIn } from "./snippets.mjs";
-import { PATIENCE } from "./visitor.mjs";
 
 const CORS = { "Access-Control-Allow-Origin": "*", "Access-Control-Allow-Headers": "content-type" };
 const json = (status, body) => (response) => response.writeHead(status, { ...CORS, "Content-Type": "application/json" }).end(JSON.stringify(body));
@@ -92,17 +91,16 @@ async function slowAnswers(page, standIn, url) {
     assert.match(await codeOf(editor.box), /dbg!/);
 }
 
-export async function testPlaygroundFaults({ browser, test, url }) {
+export async function testPlaygroundFaults({ newPage, test, url }) {
     const tests = { "each error and limit is told in words, and the next Run asks again": eachFault, "a slow answer arrives, times out, or is stopped": slowAnswers };
     for (const [name, body] of Object.entries(tests)) {
         await test(`published: Playground: ${name}`, async () => {
-            const [standIn, page] = await Promise.all([startStandIn(), browser.newPage()]);
-            page.setDefaultTimeout(PATIENCE);
+            const [standIn, page] = await Promise.all([startStandIn(), newPage()]);
             await page.addInitScript((playground) => {
                 Object.assign(window, { notebook: { playground }, timeouts: [] });
                 AbortSignal.timeout = () => window.timeouts[window.timeouts.push(new AbortController()) - 1].signal;
             }, standIn.url);
-            await body(page, standIn, url).finally(() => (standIn.stop(), page.close()));
+            await body(page, standIn, url).finally(standIn.stop);
         });
     }
 }

@@ -2,10 +2,11 @@
 // `/evaluate.json` and `/compile` as the Playground does, refusals included. Only the limit on time
 // is left to budget.mjs, because a verdict must not depend on the speed or the load of the machine.
 // @ts-check
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { execute } from "./programs.mjs";
 import { compileToWasm } from "./wasm-compiler.mjs";
 
 /** The proxy in front of the Playground takes no more, and its refusal lacks the header that would let a page read it. */
@@ -44,10 +45,7 @@ export async function startPlayground(folder, lock) {
     writeFileSync(join(folder, "Cargo.lock"), readFileSync(lock));
     writeFileSync(join(folder, "src/main.rs"), "fn main() {}\n");
     // The crates are there before the first program, as in the Playground.
-    for (const command of ["build", "test"]) {
-        const built = spawnSync("cargo", [command, "--quiet"], { cwd: folder, env: environment(folder), encoding: "utf8" });
-        if (built.status !== 0) throw new Error(`the crates of the Playground do not compile:\n${built.stderr}`);
-    }
+    await execute("cargo", ["build", "--quiet"], { cwd: folder, env: environment(folder) });
 
     /** The time and memory of each program, in order. @type {Used[]} */
     const used = [];

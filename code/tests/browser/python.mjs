@@ -5,8 +5,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { installClock, skipUntil } from "./clock.mjs";
+import { AT_LENGTH, skipUntil } from "./clock.mjs";
 import { measured, reportFaults } from "./legibility.mjs";
+import { program } from "./programs.mjs";
 import { sweep } from "./sweeps.mjs";
 import { Visitor } from "./visitor.mjs";
 
@@ -38,7 +39,7 @@ export async function grade(page, code, button = "Grade") {
     if (code) await type(page, code);
     await press(page, button);
     const verdict = page.locator(".report-verdict:not(:empty)");
-    await verdict.waitFor({ timeout: 400_000 });
+    await verdict.waitFor(AT_LENGTH);
     // The cause joins the verdict when the run is drawn.
     await page.locator(".report-run > div:empty").waitFor({ state: "detached" });
     return verdict.innerText();
@@ -67,24 +68,17 @@ async function downloaded(page, name) {
 }
 
 /** Returns a function that makes a test on a project's page. */
-const tester = ({ browser, test, url }) => (name, body, project = "fifo-link") => test(`Python: ${name}`, async () => {
-    const [context, errors] = [await browser.newContext(), []];
-    try {
-        await context.addInitScript(installClock);
-        const page = await context.newPage();
-        page.on("pageerror", (error) => errors.push(String(error)));
-        await page.goto(`${url}${project.includes("/") ? "" : "python/"}${project}.html`);
-        await page.locator(".cm-content").waitFor();
-        await body(page, page.frameLocator(".python-lab iframe"));
-        assert.deepEqual(errors, []);
-    } finally {
-        await context.close();
-    }
+const tester = ({ newPage, test }, site) => (name, body, project = "fifo-link") => test(`Python: ${name}`, async () => {
+    const page = await newPage();
+    await page.goto(`${await site()}${project.includes("/") ? "" : "python/"}${project}.html`);
+    await page.locator(".cm-content").waitFor();
+    await body(page, page.frameLocator(".python-lab iframe"));
 });
 
 /** Tests a published site. */
 export async function testPython(tools) {
-    const [test, { url }] = [tester(tools), tools];
+    const { url } = tools;
+    const test = tester(tools, () => url);
 
     await test("a failing link has a lab and hints, and a correct one solves the exercise", async (page, lab) => {
         assert.match(await grade(page), /delivered "bravo" from A before "alfa"/);
@@ -275,7 +269,7 @@ export async function testPython(tools) {
             }
             await page.locator(".run-view-output").getByText("INFO:root:mistaken").first().waitFor();
             await press(page, "Grade all steps");
-            await page.getByText(fault ? "0 of 5 steps passed, 3 undecided" : "1 of 5 steps passed").waitFor({ timeout: 400_000 });
+            await page.getByText(fault ? "0 of 5 steps passed, 3 undecided" : "1 of 5 steps passed").waitFor(AT_LENGTH);
         }, project);
     }
 
@@ -302,7 +296,7 @@ export async function testPython(tools) {
         await type(page, loopInC);
         await page.reload();
         await press(page, "Grade");
-        await page.locator("[data-is=running]").waitFor({ timeout: 400_000 });
+        await page.locator("[data-is=running]").waitFor(AT_LENGTH);
         await press(page, "Stop");
         await page.getByText("Stopped.").waitFor();
         assert.deepEqual(await drafts(page), [loopInC]);
@@ -360,7 +354,7 @@ export async function testPython(tools) {
         assert.match(await grade(page), /no Pyodide.*Press Download/);
         const folder = mkdtempSync(join(tmpdir(), "python-"));
         execFileSync("python3", ["-m", "zipfile", "-e", await downloaded(page, "Download"), folder]);
-        execFileSync("cargo", ["book", "new", "fifo-link", join(folder, "new"), "--python"], { cwd: new URL("../../..", import.meta.url), stdio: "pipe" });
+        execFileSync(await program("builder"), ["new", "fifo-link", join(folder, "new"), "--python"], { cwd: tools.root, stdio: "pipe" });
         writeFileSync(join(folder, "new/main.py"), FIFO);
         execFileSync("diff", ["-r", "new", "my-fifo-link"], { cwd: folder });
         execFileSync("python3", ["my-fifo-link/main.py", "--help"], { cwd: folder });
@@ -375,7 +369,7 @@ export async function testPython(tools) {
 
 /** Tests the pages of `cargo book serve`. */
 export async function testServedPython(tools) {
-    await tester(tools)("under the local server, the code reaches no server, token or storage", async (page) => {
+    await tester(tools, tools.served)("under the local server, the code reaches no server, token or storage", async (page) => {
         let requests = 0;
         const mock = createServer((_, response) => (requests++, response.writeHead(200, { "Access-Control-Allow-Origin": "*" }).end())).listen(0, "127.0.0.1").unref();
         await new Promise((done) => mock.on("listening", done));
@@ -395,7 +389,7 @@ print(js.origin)`);
         assert.deepEqual(await page.frames().at(-1).evaluate(() => [origin, typeof notebook]), ["null", "undefined"]);
         await grade(page, FIFO.replace(COUNT, "[][0]  # 'oops'"));
         assert.match((await deciding(page)).at(-1), /raises an exception/);
-        for (const theme of ["light", "rust", "coal", "navy", "ayu"]) {
+        for (const theme of process.env.DISTSYS_FULL ? ["light", "rust", "coal", "navy", "ayu"] : ["navy"]) {
             await page.evaluate((theme) => document.getElementById(`mdbook-theme-${theme}`).click(), theme);
             await press(page, "Take over");
             await page.frameLocator(".python-lab iframe").locator(`html.${theme} .lab-live`).waitFor();

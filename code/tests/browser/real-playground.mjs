@@ -7,11 +7,11 @@ import { judged, openForJudging, programsIn, serveFiles } from "./judged-edits.m
 const README = [["fifo.rs", "while let", "if let"]];
 const { SITE: site = "" } = process.env;
 const [browser, files] = [await launch("the real Playground"), await serveFiles(site)];
-const { page: path, program } = programsIn(site).get("fifo_link") ?? assert.fail("the site must show its solutions");
+const { program } = programsIn(site).get("fifo_link") ?? assert.fail("the site must show its solutions");
 const page = await browser.newPage();
 // The quick runs would find the mistake too, and are no part of the question.
 await page.route("**/evaluate.json", (route) => route.abort());
-await openForJudging(page, files.url, path);
+await openForJudging(page, files.url);
 const { verdict: recorded } = await judged(page, program, README, { isFresh: false });
 const { verdict } = await judged(page, program, README);
 await browser.close();

@@ -4,8 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { judged } from "./judged-edits.mjs";
+import { ROOT } from "./programs.mjs";
 import { shownReport, untruths } from "./report-truth.mjs";
-import { judgingPage, mutantsAsEdits, ROOT } from "./suggested-edits.mjs";
+import { judgingPage, mutantsAsEdits } from "./suggested-edits.mjs";
 
 const FOLDER = join(ROOT, "code/web/judge/recorded");
 const { SITE: site = "", BLESS: isWriting } = process.env;
@@ -44,7 +45,7 @@ const old = new Map(readdirSync(FOLDER).map((file) => [file, stored(file)]));
 const stale = [...new Set([...old.keys(), ...fresh.keys()])].filter((file) => old.get(file) !== fresh.get(file));
 for (const file of stale) {
     const json = fresh.get(file);
-    if (!isWriting) console.log(`FAILED  ${file} is stale: run \`.ci/run record-verdicts\``);
+    if (!isWriting) console.log(`FAILED  ${file} is stale: run \`BLESS=1 .ci/run judges\``);
     else if (json === undefined) rmSync(join(FOLDER, file));
     else writeFileSync(join(FOLDER, file), `((window.notebook ??= {}).verdicts ??= {})["${file.split(".")[1]}"] = "${gzipSync(json, { level: 9 }).toString("base64")}";\n`);
 }

@@ -1,5 +1,6 @@
 // The way from a program to its report: what the Playground and the server answer, the verdict, and how it is shown.
 import assert from "node:assert/strict";
+import { SHORT_LESSON } from "./judged-edits.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -155,11 +156,11 @@ async function foldedEvents(page) {
 
 /**
  * @param {object} tools
- * @param {import("playwright-core").BrowserContext} tools.context one whose Playground is the stand-in
+ * @param {(path: string) => Promise<Page>} tools.visit opens a page whose Playground is the stand-in
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  * @param {string} tools.url a published site
  */
-export async function testReports({ context, test, url }) {
+export async function testReports({ visit, test, url }) {
     const tests = {
         "a program that is killed never passes, but its failure counts": accidents,
         "a refusal or Stop gives no verdict": refusals,
@@ -171,18 +172,13 @@ export async function testReports({ context, test, url }) {
     };
     for (const [name, body] of Object.entries(tests)) {
         await test(`published: report: ${name}`, async () => {
-            const page = await context.newPage();
-            try {
-                await page.goto(`${url}ch01-introduction/1.2-computer-networking.html`);
-                await page.addScriptTag({ url: `${url}lab/scripts.js` });
-                await page.evaluate(`labLoad(${JSON.stringify(["dom", ...SCRIPTS])}).then(() => {
-                    window.report = new VerdictReport({ goTo: (place) => (window.visited = place) });
-                    document.querySelector("main").prepend(report.element);
-                })`);
-                await body(page);
-            } finally {
-                await page.close();
-            }
+            const page = await visit(SHORT_LESSON);
+            await page.addScriptTag({ url: `${url}lab/scripts.js` });
+            await page.evaluate(`labLoad(${JSON.stringify(["dom", ...SCRIPTS])}).then(() => {
+                window.report = new VerdictReport({ goTo: (place) => (window.visited = place) });
+                document.querySelector("main").prepend(report.element);
+            })`);
+            await body(page);
         });
     }
 }

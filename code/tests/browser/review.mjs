@@ -316,7 +316,7 @@ export async function testReview({ open, test, each, barriers }) {
                 const progress = JSON.stringify({ version: 1, read: { [path]: 1 }, cards });
                 await page.evaluate((progress) => localStorage.setItem("notebook-progress", progress), progress);
                 await page.reload();
-                await choices.first().waitFor({ timeout: 120_000 });
+                await choices.first().waitFor();
                 assert.ok(await box.locator("svg, .lab-lanes").first().isVisible(), "the question has a diagram");
                 const rows = await box.locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent ?? "")));
                 const run = await box.locator("figure li").evaluateAll((all) => all.map((one) => one.firstChild?.textContent ?? ""));
@@ -589,16 +589,14 @@ async function testKeeping({ open, test }) {
 
 /**
  * The pages as files, without any server.
- * @param {{ browser: import("playwright-core").Browser, folder: string, test: Test }} tools
+ * @param {{ newPage: (how: { offline: boolean }) => Promise<Page>, folder: string, test: Test }} tools
  */
-export async function testReviewFromDisk({ browser, folder, test }) {
+export async function testReviewFromDisk({ newPage, folder, test }) {
     await test("review: works from a disk, offline", async () => {
-        const context = await browser.newContext({ offline: true });
-        const page = await context.newPage();
+        const page = await newPage({ offline: true });
         await page.goto(`file://${folder}/${LESSON}.html`);
         await page.getByLabel("I have read this section").check();
         await page.goto(`file://${folder}/review.html`);
         assert.equal((await answerAll(page, () => "Easy")).length, 4);
-        await context.close();
     });
 }

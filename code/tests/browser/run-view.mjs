@@ -270,11 +270,11 @@ function randomStates(viewer) {
 
 /**
  * @param {object} tools
- * @param {import("playwright-core").Browser} tools.browser
+ * @param {() => Promise<Page>} tools.newPage
  * @param {string} tools.folder the built notebook
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  */
-export async function testRunView({ browser, folder, test }) {
+export async function testRunView({ newPage, folder, test }) {
     const viewer = new LabEngine(new WebAssembly.Module(unpacked(join(folder, "lab/generated"), "viewer")));
     await test("published run view: every scenario is drawn and described, also with renamed messages", async () => allScenarios(viewer));
     await test("published run view: the values of fields stay whole", async () => randomStates(viewer));
@@ -291,14 +291,10 @@ export async function testRunView({ browser, folder, test }) {
         "taking over leaves the address as it is": takingOver,
     })) {
         await test(`published run view: ${name}`, async () => {
-            const page = await browser.newPage();
-            /** @type {string[]} */
-            const errors = [];
-            page.on("pageerror", (error) => errors.push(String(error)));
+            const page = await newPage();
             await page.goto(pathToFileURL(join(folder, "reading.html")).href);
             await page.addScriptTag({ url: "lab/scripts.js" });
-            await body(page).finally(() => page.close());
-            assert.deepEqual(errors, []);
+            await body(page);
         });
     }
 }

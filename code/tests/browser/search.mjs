@@ -93,17 +93,17 @@ const TESTS = {
 
 /**
  * @param {object} tools
- * @param {import("playwright-core").Browser} tools.browser
+ * @param {() => Promise<Page>} tools.newPage
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
  * @param {string} tools.folder a built site
  * @param {string} tools.url the address at which it is served
  */
-export async function testSearch({ browser, test, folder, url }) {
+export async function testSearch({ newPage, test, folder, url }) {
     /** @param {string} name @param {string} root @param {(typeof TESTS)[string]} body */
     const at = (name, root, body) => test(`the published search ${name}`, async () => {
-        const page = await browser.newPage();
+        const page = await newPage();
         await page.goto(`${root}glossary.html`);
-        await body(page, folder).finally(() => page.close());
+        await body(page, folder);
     });
     for (const [name, body] of Object.entries(TESTS)) await at(name, url, body);
     await at("loads at most 2 MB from disk", `${pathToFileURL(folder).href}/`, TESTS["loads at most 2 MB"]);

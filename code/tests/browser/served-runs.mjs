@@ -1,24 +1,22 @@
 // Tests the pictures of `{{#run}}` as live labs under `cargo book serve`.
 import assert from "node:assert/strict";
-
-/** The first question may have to wait for the compiler. */
-const PATIENCE = 900_000;
+import { AT_LENGTH } from "./clock.mjs";
 
 /** Waits until the picture has become a lab. @param {import("playwright-core").Page} page */
-const live = (page) => page.locator("[data-program].lab-live").first().waitFor({ timeout: PATIENCE });
+async function live(page) {
+    const box = page.locator("[data-program]:is(.lab-live, .lab-still)").first();
+    await box.waitFor(AT_LENGTH);
+    assert.match(await box.getAttribute("class"), /lab-live/, await box.innerText());
+}
 
-export async function testServedRuns({ open, test }) {
-    /** Runs a test on the first run of a page, which fails if the page reports an error. */
+export async function testServedRuns({ newPage, served, test }) {
+    /** Runs a test on the first run of a page. */
     const onPage = (name, body) => test(name, async () => {
-        const { page } = await open("manual/showing", { width: 1280 });
-        page.setDefaultTimeout(60_000);
-        const errors = [];
-        page.on("pageerror", (error) => errors.push(String(error)));
-        await page.reload();
+        const page = await newPage({ viewport: { width: 1280, height: 900 } });
+        await page.goto(`${await served()}manual/showing.html`);
         const box = page.locator("[data-program]").first();
         await box.scrollIntoViewIfNeeded();
         await body(box, page);
-        assert.deepEqual(errors, []);
     });
 
     await onPage("the lab runs the example, and its address keeps a change", async (box, page) => {
@@ -37,7 +35,7 @@ export async function testServedRuns({ open, test }) {
         await live(page);
         await box.getByRole("button", { name: "Break it" }).click();
         await box.getByRole("button", { name: "Find a counterexample" }).click();
-        await box.getByText(/No guarantee was broken/).waitFor({ timeout: PATIENCE });
+        await box.getByText(/No guarantee was broken/).waitFor(AT_LENGTH);
     });
 
     await onPage("the server draws the course's scenarios, and refuses an unknown name", async (_, page) => {

@@ -1,13 +1,12 @@
 // The zoo's mutants as edits of the programs of a built site, and a page that judges them with the stand-in for the Playground.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
 import { openForJudging, programsIn, serveFiles, usePlayground } from "./judged-edits.mjs";
+import { skip } from "./needs.mjs";
 import { startPlayground } from "./playground.mjs";
+import { ROOT } from "./programs.mjs";
 import { lacksWasm } from "./wasm-compiler.mjs";
-
-export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** @typedef {{ name: string, harness: string, edits: string[][], isSuggested: boolean }} NamedEdit */
 
@@ -26,7 +25,7 @@ export function mutantsAsEdits(programs) {
 export async function judgingPage(site) {
     const lacks = lacksWasm();
     if (lacks) {
-        console.log(`skipped: the judge of a published site: ${lacks}`);
+        skip("the judge of a published site", lacks);
         process.exit(0);
     }
     const [browser, files, programs] = [await launch("the judge of a published site"), await serveFiles(site), programsIn(site)];
@@ -34,6 +33,6 @@ export async function judgingPage(site) {
     const context = await browser.newContext();
     await usePlayground(context, playground.url);
     const page = await context.newPage();
-    await openForJudging(page, files.url, programs.get("fifo_link")?.page ?? "");
+    await openForJudging(page, files.url);
     return { browser, page, programs, playground };
 }

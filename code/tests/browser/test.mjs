@@ -1,23 +1,27 @@
-// Tests the notebook as a reader uses it, in a real browser, against `cargo book serve`.
+// Tests the notebook as a reader uses it, in a real browser: under `cargo book serve`, and published.
 //
 //     npm ci && node test.mjs [page] [--all]
+//     node test.mjs --areas
 //
-// The page is a path in the book without its extension. With --all, every snippet of the notebook is run as on a
-// published site, and not only a few. CHROMIUM names the browser; NOTEBOOK a
-// server that runs already; SITE the folder of a notebook that is built already; ONLY a pattern for the names of the
-// tests to run; PART the sample or the sweeps (sweeps.mjs); AREA one of python, labs and pages. Without SITE, the tests
-// of a built notebook run only if ONLY also matches the word "published".
+// The page is a path in the book without its extension. With --all, every snippet of the notebook is
+// run as on a published site, and not only a few. --areas only prints the names of the areas.
+//
+//     DISTSYS_FULL      also runs the sweeps (sweeps.mjs)
+//     DISTSYS_NO_SKIPS  fails if a tool is missing
+//     AREA              one of the areas
+//     ONLY              a pattern for the names of the tests to run
+//     SITE              the folder of a notebook that is built already. Without it, the tests of a
+//                       built notebook run only if ONLY also matches the word "published"
+//     NOTEBOOK          the address of a server that runs already
+//     CHROMIUM          the browser
 // @ts-check
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
-import { spawn } from "node:child_process";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { launch } from "./chromium.mjs";
-import { installClock, navigationsAfter } from "./clock.mjs";
+import { AT_LENGTH, installClock, navigationsAfter, PATIENCE } from "./clock.mjs";
 import { testAlgorithms } from "./algorithms.mjs";
 import { testDesign } from "./design.mjs";
-import { testEditing, testServedRecording } from "./editing.mjs";
+import { testEditing, testEditingUnderMdbook, testServedRecording } from "./editing.mjs";
 import { testEditor } from "./editor.mjs";
 import { testExplorers } from "./explorers.mjs";
 import { testFigures } from "./figures.mjs";
@@ -26,71 +30,113 @@ import { testKeyboard } from "./keyboard.mjs";
 import { testLabs } from "./labs.mjs";
 import { inLane, LANES } from "./lanes.mjs";
 import { testLectures } from "./lectures.mjs";
+import { testLegibility } from "./legibility.mjs";
+import { testOwnNodes } from "./own-nodes.mjs";
 import { testOwnSite } from "./own-site.mjs";
 import { testPace } from "./pace.mjs";
+import { testPageJudge } from "./page-judge.mjs";
+import { testPlaygroundFaults } from "./playground-faults.mjs";
 import { testPlaying } from "./playing.mjs";
 import { testPrinting } from "./printing.mjs";
-import { testPublished, testPublishedPython } from "./published.mjs";
-import { testServedPython } from "./python.mjs";
-import { testReview } from "./review.mjs";
+import { ROOT, serveNotebook } from "./programs.mjs";
+import { publish, testPublished } from "./published.mjs";
+import { testPython, testServedPython } from "./python.mjs";
+import { testReports } from "./reports.mjs";
+import { testReview, testReviewFromDisk } from "./review.mjs";
+import { testRunView } from "./run-view.mjs";
+import { testSearch } from "./search.mjs";
 import { testServedRuns } from "./served-runs.mjs";
 import { testSlips } from "./slips.mjs";
 import { editorIn, testSnippets } from "./snippets.mjs";
-import { isInPart, sweep } from "./sweeps.mjs";
+import { testStockPython } from "./stock-python.mjs";
+import { isInTier, sweep } from "./sweeps.mjs";
 import { testTimestamps } from "./timestamps.mjs";
 import { testCounterexample } from "./topics/raft.mjs";
 import { testTypography } from "./typography.mjs";
-import { PATIENCE } from "./visitor.mjs";
 import { testWork } from "./work.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
 const ALL = process.argv.includes("--all");
 const THEMES = ["light", "rust", "coal", "navy", "ayu"];
-const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+const ONLY = new RegExp(process.env.ONLY ?? "");
+/** A test that takes longer hangs. */
+const MINUTES_OF_HANG = 30;
+const SLOWEST_SHOWN = 10;
+
+/** Every test is in exactly one area, and each area can run by itself. */
+const AREAS = {
+    pages: [testEditions, testReview, testDesign, testReading, testKeyboard, testPrinting, testLectures, testAlgorithms, testFigures, testTypography, testTimestamps, testWork, testSlips],
+    editing: [testEditor, testRunning, testServedEditing, testServedRecording, testServedRuns],
+    labs: [testLabs, testPace, testExplorers, testCounterexample, testOwnNodes],
+    "first-clicks": [testFirstClicks],
+    playing: [testPlaying],
+    published: [testOwnSite, ...[testPublished, testPublishedEditing, testEditingUnderMdbook, testReports, testPlaygroundFaults, testSearch, testReviewFromDisk].map(onSite)],
+    diagrams: [testLegibility, testRunView].map(onSite),
+    judge: [onSite(testPageJudge)],
+    python: [testServedPython, onSite(testPython), onSite(testStockPython)],
+};
+/** Its tests run one at a time after all others, because in a browser the grader finds endless loops by wall time. */
+const ALONE = "python";
+
+if (process.argv.includes("--areas")) {
+    console.log(Object.keys(AREAS).join("\n"));
+    process.exit(0);
+}
+const areas = process.env.AREA ? [process.env.AREA] : Object.keys(AREAS);
+assert.ok(Object.hasOwn(AREAS, areas[0]), `there is no area "${areas[0]}": AREA is one of ${Object.keys(AREAS).join(", ")}`);
 
 const browser = await launch("browser tests");
 const { default: axe } = await import("axe-core");
 
-// ---- the server and the browser ----
+// ---- the servers and the browser ----
 
-/** Starts the server and waits for the address that it prints. */
-async function serve() {
-    if (process.env.NOTEBOOK) return { url: process.env.NOTEBOOK, stop: () => {} };
-    // All of its output passes through here. A server that outlived the tests would otherwise hold their output open,
-    // and a program that reads this output to its end would wait for ever.
-    const server = spawn("cargo", ["book", "serve", "--port", "0"], { cwd: ROOT, stdio: ["ignore", "pipe", "pipe"] });
-    server.stderr.pipe(process.stderr);
-    process.on("exit", () => server.kill());
-    for await (const line of createInterface({ input: server.stdout })) {
-        const url = /at (http:\S+\/)/.exec(line)?.[1];
-        if (url) return { url, stop: () => server.killed || server.kill("SIGINT") };
-    }
-    throw new Error("the server ended before it gave its address");
+/** The first test that needs one of these starts it. */
+let server, site;
+
+/** Returns the address of `cargo book serve`. */
+const served = async () => process.env.NOTEBOOK ?? (await (server ??= serveNotebook())).url;
+
+/** Gives a group of tests the tools of a built notebook, too. */
+function onSite(group) {
+    return async (tools) => {
+        // A few tests that ONLY selects should not have to wait for a build that they do not use.
+        if (process.env.SITE || ONLY.test("published")) await group({ ...tools, ...await (site ??= publish(tools)) });
+    };
 }
 
-/** The first area that needs the server starts it. @type {Awaited<ReturnType<typeof serve>>} */
-let server;
-
-/** The contexts that the current test has opened: several tests run at once. @type {AsyncLocalStorage<import("playwright-core").BrowserContext[]>} */
-const opened = new AsyncLocalStorage();
-
 /**
- * Opens a page of the book and notes everything that goes wrong on it.
- * @param {string} path
- * @param {{ theme?: string, width?: number, height?: number, reducedMotion?: "reduce", hasTouch?: boolean, bypassCSP?: boolean }} [how]
+ * The contexts that the current test has opened, and their uncaught errors: several tests run at once.
+ * @type {AsyncLocalStorage<{ contexts: import("playwright-core").BrowserContext[], errors: string[] }>}
  */
-async function open(path, { theme = "light", width = 1200, height = 900, ...rest } = {}) {
-    const viewport = { width, height };
-    // A used context would save little, because the server forbids caching, and would keep an earlier test's `page.clock`.
-    const context = await browser.newContext({ viewport, ...rest });
+const current = new AsyncLocalStorage();
+
+/** Lets a served page ask for its version only once. It asks seven times a second, which costs more than many a test. */
+function askForVersionOnce() {
+    const send = fetch;
+    let asked = 0;
+    window.fetch = (resource, options) => (String(resource).startsWith("/notebook-version") && asked++ > 0 ? Promise.reject() : send(resource, options));
+}
+
+/** Returns a browser of its own for the current test. @param {import("playwright-core").BrowserContextOptions} [how] */
+async function newContext(how) {
+    // A used context would save little, and would keep an earlier test's `page.clock`.
+    const context = await browser.newContext(how);
     context.setDefaultTimeout(PATIENCE);
-    opened.getStore()?.push(context);
+    current.getStore().contexts.push(context);
     await context.addInitScript(installClock);
-    await context.addInitScript((theme) => {
-        localStorage.setItem("mdbook-theme", theme);
-        window.print = () => {};
-    }, theme);
-    const page = await context.newPage();
+    await context.addInitScript(askForVersionOnce);
+    return context;
+}
+
+/** Returns an empty page, on which an uncaught error fails the test. @param {import("playwright-core").BrowserContextOptions} [how] */
+async function newPage(how) {
+    const { errors } = current.getStore();
+    const page = await (await newContext(how)).newPage();
+    return page.on("pageerror", (error) => errors.push(String(error)));
+}
+
+/** Returns a list that notes everything that goes wrong on a page from now on. @param {import("playwright-core").Page} page */
+function troublesOf(page) {
     /** @type {string[]} */
     const troubles = [];
     page.on("console", (message) => {
@@ -102,7 +148,23 @@ async function open(path, { theme = "light", width = 1200, height = 900, ...rest
         // The page was left before its icon had arrived, which does no harm.
         if (why !== "net::ERR_ABORTED") troubles.push(`${why}: ${request.url()}`);
     });
-    await page.goto(`${server.url}${path}.html`, { waitUntil: "load" });
+    return troubles;
+}
+
+/**
+ * Opens a page of the served book, with its troubles.
+ * @param {string} path
+ * @param {{ theme?: string, width?: number, height?: number, reducedMotion?: "reduce", hasTouch?: boolean, bypassCSP?: boolean }} [how]
+ */
+async function open(path, { theme = "light", width = 1200, height = 900, ...rest } = {}) {
+    const context = await newContext({ viewport: { width, height }, ...rest });
+    await context.addInitScript((theme) => {
+        localStorage.setItem("mdbook-theme", theme);
+        window.print = () => {};
+    }, theme);
+    const page = await context.newPage();
+    const troubles = troublesOf(page);
+    await page.goto(`${await served()}${path}.html`, { waitUntil: "load" });
     return { page, troubles };
 }
 
@@ -124,48 +186,45 @@ async function run(page, code) {
     const result = snippet.locator(".result:not([aria-busy=true])");
     for (;;) {
         await snippet.locator(".play-button").click();
-        await result.waitFor({ timeout: 150_000 });
+        await result.waitFor(AT_LENGTH);
         const text = (await result.innerText()).trim();
-        // A server that has just started compiles the crate first.
+        // A server that has just started compiles the crate first, and answers so after a long wait.
         if (!/is being compiled/.test(text)) return text;
-        await page.waitForTimeout(500);
     }
 }
 
 // ---- the tests ----
 
-const ONLY = new RegExp(process.env.ONLY ?? "");
-let passed = 0;
-let failed = 0;
+/** @type {{ name: string, seconds: number, hasPassed: boolean }[]} */
+const results = [];
 
 /** Runs a test, which may have others in it. @param {string} name @param {() => Promise<void>} body */
 async function test(name, body) {
-    const isNested = Boolean(opened.getStore());
+    const isNested = Boolean(current.getStore());
     if (isNested) await judge(name, body);
-    else if (ONLY.test(name) && isInPart(name)) await inLane(() => judge(name, body));
+    else if (ONLY.test(name) && isInTier(name)) await inLane(() => judge(name, body));
 }
 
 /** Runs the body of a test, reports its result, and closes its pages. @param {string} name @param {() => Promise<void>} body */
 async function judge(name, body) {
-    /** @type {import("playwright-core").BrowserContext[]} */
-    const contexts = [];
-    const start = performance.now();
-    const took = () => `${((performance.now() - start) / 1000).toFixed(1)} s`;
-    /** @type {NodeJS.Timeout | undefined} */
-    let limit;
-    const late = new Promise((_, reject) => {
-        limit = setTimeout(() => reject(new Error("not done after ten minutes")), 600_000);
-    });
+    const [own, start] = [{ contexts: [], errors: [] }, performance.now()];
+    const report = (/** @type {boolean} */ hasPassed) => {
+        const seconds = (performance.now() - start) / 1000;
+        results.push({ name, seconds, hasPassed });
+        console.log(`${hasPassed ? "ok    " : "FAILED"}  ${name} (${seconds.toFixed(1)} s)`);
+    };
+    const { promise: hung, reject } = Promise.withResolvers();
+    const limit = setTimeout(() => reject(new Error(`not done after ${MINUTES_OF_HANG} minutes`)), MINUTES_OF_HANG * 60_000);
     try {
-        await Promise.race([opened.run(contexts, body), late]);
-        passed += 1;
-        console.log(`ok      ${name} (${took()})`);
+        await Promise.race([current.run(own, body), hung]);
+        assert.deepEqual(own.errors, []);
+        report(true);
     } catch (error) {
-        failed += 1;
-        console.log(`FAILED  ${name} (${took()})\n${error instanceof Error ? error.message : error}`);
+        report(false);
+        console.log(error instanceof Error ? error.message : error);
     }
     clearTimeout(limit);
-    await Promise.all(contexts.map(leave));
+    await Promise.all(own.contexts.map(leave));
 }
 
 /** Closes all pages of a test, and ignores their unfinished requests. @param {import("playwright-core").BrowserContext} context */
@@ -274,7 +333,7 @@ async function testReading() {
 async function testEditions() {
     await test("print.html is light, and whole on paper", async () => {
         // The server compiles the program that makes this page on the first request, which may outlast the browser's patience.
-        await fetch(`${server.url}print.html`, { method: "HEAD" });
+        await fetch(`${await served()}print.html`, { method: "HEAD" });
         const { page, troubles } = await open("print");
         const ids = await page.locator("[id]").evaluateAll((all) => all.map((one) => one.id));
         assert.deepEqual(ids.filter((id, index) => ids.indexOf(id) !== index), []);
@@ -383,49 +442,25 @@ async function testRunning() {
     });
 }
 
-// ---- the areas ----
-
-const tools = { root: ROOT, all: ALL, browser, open, test, each, barriers };
-
-/** Runs groups of tests side by side. No group may block this process, or meet a limit in wall time. */
-const together = (...groups) => Promise.all(groups.map((group) => group(tools)));
-
-/** A few tests that ONLY selects should not have to wait for a build that they do not use. */
-const usesBuiltSite = Boolean(process.env.SITE) || ONLY.test("published");
-
-/** Every test is in exactly one area. */
-const AREAS = {
-    // These run alone, because the grader takes every core, and in a browser it finds endless loops by wall time.
-    async python() {
-        if (usesBuiltSite) await testPublishedPython(tools);
-    },
-    async labs() {
-        server ??= await serve();
-        await together(testLabs, testFirstClicks, testPlaying, testPace, testExplorers, testCounterexample);
-    },
-    async pages() {
-        server ??= await serve();
-        await testEditions();
-        await together(testReview, testDesign, testReading, testKeyboard, testPrinting, testLectures, testAlgorithms, testFigures, testTypography, testTimestamps, testWork, testSlips);
-        // A check of the editor's scroll position has failed beside other tests on a busy machine.
-        await testEditor(tools);
-        // These come late, since the server compiles the crate meanwhile, and alone, since it limits a program's wall time.
-        await testServedPython({ ...tools, url: server.url });
-        await testRunning();
-        await testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
-        await testServedRecording(tools);
-        await testServedRuns(tools);
-        server.stop();
-        if (usesBuiltSite) await testPublished(tools);
-        await testOwnSite(tools);
-    },
-};
-
-for (const area of process.env.AREA ? [process.env.AREA] : Object.keys(AREAS)) {
-    assert.ok(Object.hasOwn(AREAS, area), `there is no area "${area}": AREA is one of ${Object.keys(AREAS).join(", ")}`);
-    await AREAS[area]();
+function testServedEditing() {
+    return testEditing({ visit: async (path) => (await open(path)).page, test, where: "served" });
 }
-server?.stop();
+
+function testPublishedEditing({ visit }) {
+    return testEditing({ visit, test, where: "published" });
+}
+
+// ---- the run ----
+
+const tools = { root: ROOT, all: ALL, served, newPage, troublesOf, open, test, each, barriers };
+const together = areas.filter((area) => area !== ALONE).flatMap((area) => AREAS[area]);
+await Promise.all(together.map((group) => group(tools)));
+if (areas.includes(ALONE)) for (const group of AREAS[ALONE]) await group(tools);
+await server?.then(({ stop }) => stop(), () => {});
 await browser.close();
-console.log(`${passed} passed, ${failed} failed`);
-process.exit(failed === 0 && passed > 0 ? 0 : 1);
+
+const slowest = results.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_SHOWN);
+for (const { name, seconds } of slowest) console.log(`slow  ${seconds.toFixed(1)} s  ${name}`);
+const passed = results.filter(({ hasPassed }) => hasPassed).length;
+console.log(`${passed} passed, ${results.length - passed} failed`);
+process.exit(passed === results.length && passed > 0 ? 0 : 1);

@@ -6,9 +6,6 @@ import { layoutFaults } from "./layout.mjs";
 
 /** @typedef {import("playwright-core").Locator} Locator */
 
-/** The milliseconds for which a visitor waits, on the slowest machine. */
-export const PATIENCE = Number(process.env.PATIENCE ?? 90_000);
-
 export class Visitor {
     /** @param {Locator} box the lab */
     constructor(box) {
@@ -22,7 +19,7 @@ export class Visitor {
             for (let fold = lab.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
             lab.scrollIntoView({ behavior: "instant" });
         });
-        await page.locator(`#lab-${name}.lab-live`).waitFor({ timeout: PATIENCE });
+        await page.locator(`#lab-${name}.lab-live`).waitFor();
         return new Visitor(box);
     }
 
@@ -44,7 +41,7 @@ export class Visitor {
     async enter(name) {
         await this.more();
         await this.press(name);
-        await this.box.locator(".lab-modes [aria-pressed=true]", { hasText: name }).waitFor({ state: "attached", timeout: PATIENCE });
+        await this.box.locator(".lab-modes [aria-pressed=true]", { hasText: name }).waitFor({ state: "attached" });
     }
 
     /** Changes a setting. @param {string} name @param {string} value */
@@ -111,7 +108,7 @@ export class Visitor {
 
     /** Waits until a part of the lab has this text. @param {string} part @param {RegExp} text */
     async sees(part, text) {
-        await skipUntil(this.box.locator(part).filter({ hasText: text }), { patience: PATIENCE }).catch(async () => {
+        await skipUntil(this.box.locator(part).filter({ hasText: text })).catch(async () => {
             assert.fail(`${part} has ${JSON.stringify(await this.box.locator(part).allTextContents())}, not ${text}`);
         });
     }
@@ -119,7 +116,7 @@ export class Visitor {
     /** Waits until the board is described in these words. @param {RegExp} description */
     async seesOnBoard(description) {
         const board = this.box.locator(".lab-board");
-        await skipUntil(board.getByLabel(description).filter({ visible: true }), { patience: PATIENCE }).catch(async () => {
+        await skipUntil(board.getByLabel(description).filter({ visible: true })).catch(async () => {
             assert.fail(`the board is ${await board.ariaSnapshot()}, not ${description}`);
         });
     }

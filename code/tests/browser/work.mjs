@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { skip } from "./clock.mjs";
 import { codeOf, inView, press, retype } from "./editor-hands.mjs";
+import { sweep } from "./sweeps.mjs";
 import { Visitor } from "./visitor.mjs";
 
 const FIFO = "ch02-models/2.4-fifo-links";
@@ -73,13 +74,6 @@ async function wholeFile(tools) {
     await Visitor.arrive(other, "raft");
     await Promise.all([other.waitForEvent("load"), other.getByRole("link", { name: "Go on where you stopped" }).click()]);
     assert.deepEqual((await placeOf(await Visitor.arrive(other, "raft"))).shown, shown);
-
-    await retype(await visit(other, `${FIFO}.html#edit=fifo_link`), " if let", " /* mine */ if let");
-    for (const [answer, says, isKept] of [["dismiss", "has kept its own drafts of fifo.rs", true], ["accept", "4 drafts", false]]) {
-        other.once("dialog", (dialog) => void dialog[answer]());
-        await load(other, buffer, says);
-        assert.equal((await codeOf(await visit(other, `${FIFO}.html#edit=fifo_link`))).includes("mine"), isKept);
-    }
 }
 
 async function olderAndDamagedFiles({ open }) {
@@ -101,6 +95,13 @@ async function fileOfVersion2({ open }) {
     const then = JSON.parse(released);
     const now = JSON.parse(await savedFile(page));
     for (const part of ["begun", "labs", "drafts", "rust", "places", "settings"]) assert.deepEqual(now[part], then[part], part);
+
+    await retype(await visit(page, `${FIFO}.html#edit=fifo_link`), " if let", " /* mine */ if let");
+    for (const [answer, says, isKept] of [["dismiss", "has kept its own drafts of fifo.rs", true], ["accept", "4 drafts", false]]) {
+        page.once("dialog", (dialog) => void dialog[answer]());
+        await load(page, released, says);
+        assert.equal((await codeOf(await visit(page, `${FIFO}.html#edit=fifo_link`))).includes("mine"), isKept);
+    }
 }
 
 async function editedLink({ open }) {
@@ -139,9 +140,9 @@ async function placeInLab(tools) {
 }
 
 const TESTS = {
-    "a file carries drafts in both languages, the chosen one, the place in a lab and the settings": wholeFile,
+    [sweep("a file carries drafts in both languages, the chosen one, the place in a lab and the settings")]: wholeFile,
     "a file of version 1 loads, and a damaged one changes nothing and is refused beside its button": olderAndDamagedFiles,
-    "a file of version 2 loads whole": fileOfVersion2,
+    "a file of version 2 loads whole, is saved again, and replaces a draft only after asking": fileOfVersion2,
     "an edit of a link's code survives a reload, and replaces no draft": editedLink,
     "the address of a lab has its mode and its moment": placeInLab,
 };
