@@ -10,10 +10,10 @@ const README = ["fifo.rs", "while let", "if let"];
 const NEVER_RESTORES = ["heartbeat.rs", "ctx.indicate(Suspicion::Restore(from));", ""];
 const LAMPORT_ORDER = "broadcast/lamport_order.rs";
 
-/** Shows the report on an edit, recorded or else judged, and returns its verdict, which must be true of the run. */
+/** Judges an edit, shows its report, and returns the text of its verdict, which must be true of the run. */
 async function differenceOf({ page, programs }, harness, edits) {
     const { program } = programs.get(harness);
-    const { verdict } = await judged(page, program, edits, { isFresh: false });
+    const { verdict } = await judged(page, program, edits);
     assert.equal(verdict.outcome, "broken", verdict.output);
     assert.deepEqual(untruths(verdict, edits, await shownReport(page, program, edits, verdict)), []);
     return page.locator(".report-verdict").innerText();

@@ -250,7 +250,7 @@ export async function testLegibility({ newPage, folder, test, each, url }) {
     const report = async (page, { name, verdict }, counter) => showVerdict(page, verdict).then(() => reportFaults(page, name, counter));
     // Each kind has all its cases, its sample, the least number of pictures in all of them, and its measurement.
     const kinds = {
-        "riddles": [riddles, ["zoo/logs"], 380, riddleFaults],
+        "riddles": [riddles, ["zoo/calls"], 380, riddleFaults],
         "labs and comparisons": [labsIn(folder), [{ path: RAFT, name: "raft" }], 100, labFaults],
         "reports": [verdicts, verdicts.filter(({ name }) => /^(raft\.|two_phase)/.test(name)).filter((_, place) => place % 2 === 0), 160, report],
     };

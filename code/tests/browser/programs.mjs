@@ -10,7 +10,9 @@ import { promisify } from "node:util";
 import { AT_LENGTH } from "./clock.mjs";
 
 export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const GENERATED = ["target", "node_modules", ".git", ".staged"];
+const GENERATED = ["target", "node_modules", ".git"];
+/** The beginning of the folders in which other builds, such as the server's, are at work. */
+const STAGED = join(ROOT, ".staged/for-");
 
 /** Runs a program to its end while other tests go on, and rejects if it fails. */
 export const execute = promisify(execFile);
@@ -50,6 +52,6 @@ export const serveNotebook = () => startServer("cargo", ["book", "serve", "--por
 /** Copies the notebook's sources into a temporary folder. */
 export async function copyOfNotebook() {
     const copy = await mkdtempDisposable(join(tmpdir(), "notebook-"));
-    await cp(ROOT, copy.path, { recursive: true, filter: (path) => !GENERATED.includes(basename(path)) });
+    await cp(ROOT, copy.path, { recursive: true, filter: (path) => !GENERATED.includes(basename(path)) && !path.startsWith(STAGED) });
     return copy;
 }
