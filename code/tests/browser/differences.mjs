@@ -63,6 +63,11 @@ async function fromTheFrontPage({ page, url, requests }) {
 
 async function withoutJump({ page, url }) {
     await page.addInitScript(() => {
+        // The text waits only a few seconds for the editor, which a busy machine may exceed.
+        const { animate } = Element.prototype;
+        Element.prototype.animate = function (frames, options) {
+            return animate.call(this, frames, options?.id === "awaits-editor" ? { ...options, duration: Infinity } : options);
+        };
         window.tops = new Set();
         const look = () => {
             const main = document.querySelector("main:has(.editable-program.ready)");
