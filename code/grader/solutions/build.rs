@@ -48,7 +48,8 @@ fn main() -> Result<(), Failed> {
     }
     let modules: String = variants.iter().map(Variant::module).collect();
     let entries: String = variants.iter().map(|variant| variant.entry(&here)).collect();
-    let list = format!("/// All solutions.\npub const SOLUTIONS: &[Solution] = &[\n{entries}];\n");
+    // With a constant, each crate that uses the list would compile all solutions once more.
+    let list = format!("/// All solutions.\npub static SOLUTIONS: &[Solution] = &[\n{entries}];\n");
     fs::write(out.join("solutions.rs"), modules + &list)?;
     Ok(fs::write(out.join("tests.rs"), variants.iter().map(Variant::test).collect::<String>())?)
 }

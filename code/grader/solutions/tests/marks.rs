@@ -1,7 +1,7 @@
 //! In every project, correct designs get full marks, harmful mistakes fewer, and the starter none.
+//! The tests in `verdicts` check the first two for each solution, with the usual timers.
 //! `python/tests/test_marks.py` requires the same of Python.
 
-use crate::verdicts::graded;
 use distsys::scenarios::{AnyWorld, OpenWorld, Scenario};
 use distsys::sim::EventId;
 use distsys::sim::clock::LocalClock;
@@ -60,12 +60,10 @@ fn is_ranked_wrongly(solution: &Solution, grade: &Grade) -> bool {
 }
 
 #[test]
-fn no_correct_solution_ranks_below_a_broken_one() {
+fn no_starter_earns_a_mark() {
     for (template, starter) in TEMPLATES.iter().zip(given::all::scenarios()) {
         assert_eq!(ticks(template, starter), [0; 0], "the starter of {}", template.name);
     }
-    let wrong = SOLUTIONS.iter().rev().filter(|it| is_ranked_wrongly(it, graded(it)));
-    assert_eq!(wrong.map(|it| it.name).collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]

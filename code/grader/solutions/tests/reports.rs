@@ -1,6 +1,6 @@
 //! Every sentence of a report is true of its run, and the listed events are enough to break the guarantee.
 //!
-//! The checks use the simulator and its trace, but nothing of the grader's replay. `ONLY=part-of-name` selects mistakes,
+//! The checks use the simulator and its trace, but nothing of the grader's replay. `ONLY=part-of-name` selects mistakes of the zoo,
 //! and `SHOW=1` prints their screens, each with its length and with where it has the first event that the mistake changes.
 
 mod faults;
@@ -235,23 +235,12 @@ fn check_all(reports: impl Iterator<Item = (&'static str, Report)>) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn check_solutions(are_quick: bool) {
-    let is_quick = |name: &str| QUICK.iter().any(|it| name.starts_with(it));
-    let mistakes = SOLUTIONS.iter().filter(|it| it.faulty.is_some() && is_selected(it.name));
-    check_all(
-        mistakes.filter(|it| is_quick(it.name) == are_quick).map(|it| (it.name, Report::of(it))),
-    );
-}
-
-#[test]
-fn reports_on_some_mistakes_are_true() {
-    check_solutions(true);
-}
-
-#[test]
-#[ignore = "slow"]
-fn reports_on_all_other_mistakes_are_true() {
-    check_solutions(false);
+/// Checks the report on a mistake. A quick test checks only those that take little time, and blessing none.
+pub(crate) fn check_report_on(mistake: &Solution) {
+    let is_quick = QUICK.iter().any(|start| mistake.name.starts_with(start));
+    if (is_quick || !support::effort::quick()) && std::env::var_os("BLESS").is_none() {
+        check_all([(mistake.name, Report::of(mistake))].into_iter());
+    }
 }
 
 /// Takes the failures from the file that the tests of the zoo keep up to date.

@@ -7,18 +7,17 @@ use grader::foreign::carry_out;
 use grader::{Answer, Effort, Failure, Grade, Judgement, Player, Task, Why, grade};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{LazyLock, Mutex};
 use support::{effort, golden};
 use templates::Template;
 
 const FILE: &str = "grader-solutions.txt";
 
-/// The lines of the file: the name of a mistake, a tab, and its [`Rejection`] in JSON.
-static STORED: LazyLock<Mutex<BTreeMap<String, String>>> = LazyLock::new(|| {
+/// Returns the lines of the file: the name of a mistake, a tab, and its [`Rejection`] in JSON.
+fn stored_lines() -> BTreeMap<String, String> {
     let text = std::fs::read_to_string(golden::path(FILE)).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once('\t'));
-    Mutex::new(lines.map(|(name, json)| (name.into(), json.into())).collect())
-});
+    lines.map(|(name, json)| (name.into(), json.into())).collect()
+}
 
 /// How the grader has found a mistake.
 #[derive(Serialize, Deserialize)]
@@ -142,7 +141,7 @@ impl Candidate<'_> {
 }
 
 fn stored(name: &str) -> Option<Rejection> {
-    serde_json::from_str(STORED.lock().unwrap().get(name)?).ok()
+    serde_json::from_str(stored_lines().get(name)?).ok()
 }
 
 /// Compares the line of a mistake with the file, or rewrites it. The other lines stay, because their tests may not run.
@@ -151,7 +150,11 @@ fn check_stored(name: &str, rejection: &Rejection) {
     if std::env::var_os("BLESS").is_none() {
         return golden::check_lines(FILE, &format!("{name}\t{json}"));
     }
-    let mut stored = STORED.lock().unwrap();
+    // Tests in other threads and processes rewrite their lines, too.
+    let turn =
+        std::fs::File::create(shell::scratch_folder().join("grader-solutions.lock")).unwrap();
+    turn.lock().unwrap();
+    let mut stored = stored_lines();
     stored.insert(name.into(), json);
     let lines = stored.iter().flat_map(|(name, json)| [name, "\t", json, "\n"]);
     golden::check(FILE, &lines.collect::<String>());

@@ -1,4 +1,5 @@
-//! The grader accepts every correct solution, and rejects every mistake without `--thorough`. There is a test for each.
+//! The grader accepts every correct solution, and rejects every mistake without `--thorough`, with a
+//! true report. There is a test for each.
 
 use crate::shortcuts::Candidate;
 use grader::{Effort, Failure, Grade, Why, watched};
@@ -10,7 +11,7 @@ use tests::strict::Strict;
 
 include!(concat!(env!("OUT_DIR"), "/tests.rs"));
 
-/// Grades a solution, but only once, because the tests of the reports need the same failures.
+/// Grades a solution, but only once in a process, because other tests need the same failures.
 pub(crate) fn graded(solution: &Solution) -> &'static Grade {
     static GRADES: LazyLock<BTreeMap<&str, OnceLock<Grade>>> =
         LazyLock::new(|| SOLUTIONS.iter().map(|it| (it.name, OnceLock::new())).collect());
@@ -32,16 +33,18 @@ pub(crate) fn graded(solution: &Solution) -> &'static Grade {
 
 fn check(name: &str) {
     let solution = SOLUTIONS.iter().find(|it| it.name == name).expect("it is listed");
-    let Grade { failure, situations, .. } = graded(solution).clone();
+    let Grade { failure, situations, undecided, .. } = graded(solution).clone();
     if solution.faulty.is_some() {
         let Failure { step, why, .. } = failure.expect("a mistake is rejected");
         println!("{name}: step {}, {why:?}", step + 1);
-        return assert!(matches!(why, Why::Broken(_)), "{why:?}");
+        assert!(matches!(why, Why::Broken(_)), "{why:?}");
+        return crate::reports::check_report_on(solution);
     }
     if let Some(Failure { step, run, why }) = failure {
         let report = run.strict_report(&watched((solution.scenario)())).expect("it can be run");
         panic!("step {} rejects it: {why:?}\n{:?}\n{run:?}", step + 1, report.broken());
     }
+    assert!(undecided.is_empty(), "it lacks the marks of {undecided:?}");
     let unreached: Vec<_> = situations.iter().filter(|(_, is_reached)| !is_reached).collect();
     assert_eq!(unreached.iter().map(|(it, _)| it.name).collect::<Vec<_>>(), solution.unreached);
     assert!(unreached.iter().all(|(it, _)| !it.unless.is_empty()), "all designs can get there");
