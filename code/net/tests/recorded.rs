@@ -1,9 +1,10 @@
 //! Recorded runs, repeated in the simulator: every node goes through the same states, event by
 //! event.
 
+use super::machines::until;
 use super::{Folder, cluster, copy, done, golden, pair};
 use distsys::draw::Style;
-use distsys::formats::Datum;
+use distsys::formats::{Datum, Kind};
 use distsys::layer::{NodeId, SECONDS};
 use distsys::raft::{Options, Raft};
 use distsys::sim::{Record, Script, Text, Trace, What};
@@ -16,7 +17,6 @@ use net::cluster::speed::wait_for_leader;
 use net::replay::{Play, Replay};
 use net::wire::Real;
 use std::path::Path;
-use std::time::Duration;
 
 /// Runs a cluster while `act` uses it, and repeats the recorded run in the simulator.
 fn repeated(algorithm: &str, more: &str, act: impl FnOnce(&mut Cluster, Client, &Path)) -> Replay {
@@ -45,8 +45,7 @@ fn raft_with_a_leader_that_is_killed_and_comes_back() {
         done(&mut client, "append", &pair("x", 10));
         cluster.restart(leader, &[]).unwrap();
         client.turn_to(leader);
-        done(&mut client, "append", &pair("x", 11));
-        std::thread::sleep(Duration::from_millis(300));
+        until("it serves again", || client.ask("append", pair("x", 11)).unwrap().kind == Kind::Ok);
     });
     let has = |wanted: fn(&What<_>) -> bool| replay.trace.records.iter().any(|it| wanted(&it.what));
     assert!(has(|what| matches!(what, What::Crash { .. })));
@@ -79,7 +78,13 @@ fn a_map_crdt_in_datagrams() {
             client.turn_to(NodeId(number as u32 % 3));
             done(&mut client, "put", &pair("x", number));
         }
-        std::thread::sleep(Duration::from_millis(200));
+        until("the nodes agree", || {
+            let [first, second, third] = [0, 1, 2].map(|node| {
+                client.turn_to(NodeId(node));
+                done(&mut client, "get", &pair("x", None))
+            });
+            first == second && second == third
+        });
         // The algorithm assumes crash-stop nodes.
         cluster.kill(NodeId(2));
         let refused = cluster.restart(NodeId(2), &[]).unwrap_err();

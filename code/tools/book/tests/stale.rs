@@ -79,6 +79,9 @@ enum Edit {
     Setting(&'static str, &'static str),
 }
 
+/// The folders in which a build writes: its cache, its stage and its site.
+const WRITTEN: [&str; 3] = ["code/target/pages", ".staged/mdbook", "site"];
+
 const HIDDEN: (&str, &str) = ("DISTSYS_SOLUTIONS", "hidden");
 
 const EDITS: [Edit; 26] = [
@@ -210,10 +213,22 @@ impl Notebook {
         self.build(settings, "site")
     }
 
-    fn kill_a_build(&self, settings: &Settings, after: Duration) {
+    /// Kills a build as soon as it has changed something in this folder.
+    fn kill_a_build(&self, settings: &Settings, folder: &str) {
+        let files = || {
+            let mut files = Vec::new();
+            list_files(&self.path(folder), &mut files);
+            files
+        };
+        let before = files();
         let mut mdbook = self.mdbook(settings, "site");
         let mut mdbook = mdbook.process_group(0).stderr(Stdio::null()).spawn().unwrap();
-        std::thread::sleep(after);
+        while files() == before {
+            if mdbook.try_wait().unwrap().is_some() {
+                return;
+            }
+            std::thread::sleep(Duration::from_millis(5));
+        }
         kill_process_group(Pid::from_child(&mdbook), Signal::KILL).unwrap();
         mdbook.wait().unwrap();
     }
@@ -263,7 +278,7 @@ fn sampled_edits_and_accidents_leave_no_stale_page() {
             toggle(&mut settings, (name, value));
         }
         if turn % 3 == 0 {
-            used.kill_a_build(&settings, Duration::from_millis(50 + below(600) as u64));
+            used.kill_a_build(&settings, WRITTEN[turn / 3 % WRITTEN.len()]);
         }
         // A second build at once has the same settings, or the other choice of solutions.
         let mut second = settings.clone();
