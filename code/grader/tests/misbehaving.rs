@@ -22,8 +22,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
-/// The kinds of misbehaviour, each with texts that the grader must print, and its exit code. The
-/// last two take long.
+/// The kinds of misbehaviour, each with texts that the grader must print, and its exit code.
 const KINDS: [(&str, &[&str], i32); 11] = [
     (
         "panic",
@@ -58,6 +57,10 @@ const KINDS: [(&str, &[&str], i32); 11] = [
     // Each run ends soon, but all of them together take longer than the limit for one run.
     ("slowness", &["Your solution kept every guarantee"], 0),
 ];
+
+/// The tests that are ignored because they are slow.
+const SLOW: [&str; 4] =
+    ["misbehaving_loop", "misbehaving_slowness", "wasteful_raft_passes", "wasteful_commit_passes"];
 
 const TOO_STRICT: &str = "nothing is good enough";
 
@@ -166,16 +169,14 @@ fn main() -> ExitCode {
         }
         return grader::run(scenario);
     }
-    let thorough = std::env::var_os("DISTSYS_THOROUGH").is_some();
-    let kinds = &KINDS[..if thorough { 11 } else { 9 }];
-    let mut names: Vec<_> = kinds.iter().map(|(kind, ..)| name_of(kind)).collect();
+    let mut names: Vec<_> = KINDS.iter().map(|(kind, ..)| name_of(kind)).collect();
     names.dedup();
     let others =
         || OTHERS.iter().chain(reports::TESTS).chain(wasteful::TESTS).chain(quick_runs::TESTS);
     let names: Vec<_> = names.iter().map(String::as_str).chain(others().map(|it| it.0)).collect();
-    let selected = shell::selected_tests(&names, std::env::args_os().skip(1));
+    let selected = selected(names);
     let mut passes = true;
-    for (kind, expected, code) in kinds.iter().filter(|it| selected.contains(&&*name_of(it.0))) {
+    for (kind, expected, code) in KINDS.iter().filter(|it| selected.contains(&&*name_of(it.0))) {
         if *kind == "memory" && !cfg!(target_os = "linux") {
             // Only Linux keeps a process to the memory that it may have.
             println!("test misbehaving_memory ... ignored, needs Linux");
@@ -189,6 +190,21 @@ fn main() -> ExitCode {
         passes &= reported(name, test(name));
     }
     if passes { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// Returns the tests that the arguments ask for, and treats the slow ones as Rust's harness does.
+fn selected(mut names: Vec<&str>) -> Vec<&str> {
+    let arguments = || std::env::args_os().skip(1);
+    let has = |option: &str| arguments().any(|argument| argument == option);
+    names.retain(|name| SLOW.contains(name) || !has("--ignored"));
+    let filters = arguments().filter(|argument| argument != "--ignored");
+    let mut selected = shell::selected_tests(&names, filters);
+    if !has("--ignored") && !has("--include-ignored") {
+        for name in selected.extract_if(.., |name| SLOW.contains(name)) {
+            println!("test {name} ... ignored, slow");
+        }
+    }
+    selected
 }
 
 /// Returns the name by which a kind is selected. The hints belong to the test whose failure they explain.

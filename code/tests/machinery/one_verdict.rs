@@ -271,7 +271,9 @@ fn verdicts(program: Program) -> Vec<(&'static str, Blamed)> {
 fn all_entry_points_agree_on_each_program() {
     let mut wrong = Vec::new();
     for &(design, expected) in TABLE {
-        for has_liveness_first in [false, true] {
+        // With the liveness property first, an entry point is likelier to blame the wrong one.
+        let orders: &[bool] = if tests::effort::quick() { &[true] } else { &[true, false] };
+        for &has_liveness_first in orders {
             let program = Program { design, has_liveness_first };
             // A lab remembers its last runs in its thread, and takes them for those of the same program.
             let verdicts = std::thread::scope(|it| it.spawn(|| verdicts(program)).join().unwrap());

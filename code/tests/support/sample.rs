@@ -1,6 +1,4 @@
-//! Samples of long sweeps.
-//!
-//! A test that takes a sample has a name that starts with `sampled_`, by which `.ci/run all` runs it in full.
+//! Samples of long sweeps. With `DISTSYS_FULL=1`, as in `.ci/run release`, they have every case.
 
 use crate::effort;
 

@@ -37,7 +37,7 @@ fn label_of(packet: &str, width: i32) -> String {
 #[test]
 fn every_run_keeps_to_its_box_with_all_its_nodes() {
     let runs = all().into_iter().map(|(_, trace)| trace).chain([crowded(), hostile()]);
-    for trace in runs.chain((0..30).map(random)) {
+    for trace in runs.chain((0..support::effort::share_of(30)).map(random)) {
         for width in [320, 500, 850] {
             let svg = drawn(&trace, &Style::default(), width);
             assert!(width_of(&svg) <= width, "{} pixels in a box of {width}", width_of(&svg));

@@ -1,5 +1,5 @@
 //! Determinism: every run gives the same trace, byte for byte, twice in one process and in another
-//! process. `.ci/run` compares the output of the exercises with the same golden file when they are
+//! process. `.ci/run optimised` compares the output of the exercises with the same golden file when they are
 //! compiled for speed.
 //!
 //! The pinned hashes hold on every machine only if random draws are independent of each other, and no value that is
@@ -54,7 +54,7 @@ fn table(seeds: u64) -> String {
 
 #[test]
 fn sampled_runs_have_the_pinned_hashes() {
-    if !effort::thorough() && std::env::var_os("BLESS").is_none() {
+    if effort::quick() {
         return golden::check_lines("determinism.txt", &table(1));
     }
     let first = table(SEEDS);

@@ -76,10 +76,8 @@ fn python_reaches_only_its_own_folder_unless_the_machine_is_disposable() {
          lambda: os.utime(file, (0, 0)),\n\
          ]:\n    try: attempt()\n    except OSError: pass\n"
     );
-    teacher.hand_in(
-        "bo/main.py",
-        &(attempts + &text_of("../../python/projects/fifo-link/solution.py")),
-    );
+    let solution = text_of("../../python/projects/fifo-link/solution.py");
+    teacher.hand_in("bo/main.py", &format!("{attempts}{solution}"));
     server.set_nonblocking(true).unwrap();
     service.set_nonblocking(true).unwrap();
     let mut harm = |out: &str| {
@@ -100,6 +98,8 @@ fn python_reaches_only_its_own_folder_unless_the_machine_is_disposable() {
     let said = teacher.grade("confined", &[]);
     assert!(said.contains("1 of 1 passed every step"), "{said}");
     assert_eq!(harm("confined"), [false; 8]);
+    // A link that fails at once is graded much sooner.
+    teacher.hand_in("bo/main.py", &idle_link_with(&attempts));
     teacher.grade("unconfined", &["--disposable-machine"]);
     assert_eq!(harm("unconfined"), [true; 8]);
 }
@@ -179,6 +179,7 @@ fn each_limit_stops_a_submission_with_a_note() {
 
 #[needs::tools(wasmtime)]
 #[test]
+#[ignore = "slow"]
 fn the_teacher_marks_a_submission_that_evades_a_large_run() {
     let solution = text_of("../../python/projects/fifo-link/solution.py");
     let floods = "+= 1\n        for _ in range(self.last_sent[to] // 500 * 30_000): self.store('sent', 1)\n        self.send";

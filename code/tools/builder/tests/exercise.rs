@@ -2,19 +2,20 @@
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
+use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
-use std::{env, fs};
 
 fn new(number: u32, folder: &Path) -> Output {
     let mut builder = Command::new(shell::program!("builder"));
     builder.arg("new").arg(number.to_string()).arg(folder).output().unwrap()
 }
 
-/// Runs a project. All projects share one target folder, so that the library is compiled once for each topic.
-fn cargo_run(folder: &Path) -> Output {
+/// Starts Cargo in a project. All share one target folder, so that the library is compiled once for each topic.
+fn cargo(command: &str, folder: &Path) -> Output {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("copied-exercises");
-    shell::cargo().arg("run").current_dir(folder).env("CARGO_TARGET_DIR", target).output().unwrap()
+    let mut cargo = shell::cargo();
+    cargo.arg(command).current_dir(folder).env("CARGO_TARGET_DIR", target).output().unwrap()
 }
 
 fn said(output: &Output) -> String {
@@ -22,13 +23,23 @@ fn said(output: &Output) -> String {
 }
 
 #[test]
+fn a_copy_compiles_without_a_warning() {
+    let folder = tempfile::tempdir().unwrap();
+    assert!(new(4, folder.path()).status.success());
+    let output = cargo("check", folder.path());
+    assert!(output.status.success() && !said(&output).contains("warning"), "{}", said(&output));
+    let read = |name| fs::read_to_string(folder.path().join(name)).unwrap();
+    assert!(read("src/main.rs").contains("mod fifo;") && read("src/fifo.rs").contains("while let"));
+}
+
+#[test]
+#[ignore = "slow"]
 fn a_copy_runs_by_itself_without_a_warning() {
-    let is_full = ["DISTSYS_FULL", "DISTSYS_THOROUGH"].iter().any(|it| env::var_os(it).is_some());
     // Exercise 4 has a test of its own.
-    for number in (1..=22).filter(|&it| it != 4 && (is_full || it == 20)) {
+    for number in (1..=22).filter(|&number| number != 4) {
         let folder = tempfile::tempdir().unwrap();
         assert!(new(number, folder.path()).status.success(), "{number}");
-        let output = cargo_run(folder.path());
+        let output = cargo("run", folder.path());
         let said = said(&output);
         assert!(output.status.success() && !said.contains("warning"), "{number}: {said}");
         assert!(!output.stdout.is_empty(), "{number} prints nothing");
@@ -36,15 +47,16 @@ fn a_copy_runs_by_itself_without_a_warning() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_copy_runs_its_own_file_of_the_algorithm() {
     let folder = tempfile::tempdir().unwrap();
     assert!(new(4, folder.path()).status.success());
-    let output = cargo_run(folder.path());
+    let output = cargo("run", folder.path());
     assert!(output.status.success() && !said(&output).contains("warning"), "{}", said(&output));
 
     let file = folder.path().join("src/fifo.rs");
     fs::write(&file, fs::read_to_string(&file).unwrap().replace("while let", "if let")).unwrap();
-    let output = cargo_run(folder.path());
+    let output = cargo("run", folder.path());
     assert!(said(&output).contains("B should deliver the words"), "{}", said(&output));
 }
 

@@ -148,7 +148,7 @@ fn a_folder_that_cannot_be_imported_is_refused_with_the_cause() {
 fn random_folders_are_listed_once_however_they_grow() {
     let pieces =
         ["a", "B", "1", "10", " (x)", "é", "[", "]", "&", "#", "'", "_", "x/", "y z/", "README"];
-    for seed in 0..40 {
+    for seed in 0..support::effort::share_of(40) {
         let (fixture, mut pages) =
             (notebook(&[]), vec!["python/raft.md".to_owned(), "review.md".to_owned()]);
         let mut old = SUMMARY.to_owned();
@@ -249,7 +249,7 @@ fn an_import_of_an_earlier_release_is_followed_without_a_record() {
 
 #[test]
 fn no_sequence_of_changes_loses_an_edit_of_a_copy() {
-    for seed in 0..20_u64 {
+    for seed in 0..support::effort::share_of(20) {
         let (fixture, mut edits) = (imported(), Vec::new());
         let root = fixture.project().root();
         for step in 0..30_u64 {

@@ -54,6 +54,7 @@ fn brackets_may_be_nested_so_deep_and_no_deeper() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn more_values_than_fit_into_memory_are_refused() {
     let ones = "1 ".repeat(usize::try_from(VALUES).unwrap() + 1);
     let edn = format!("{{:process 0 :type :ok :f :read :value [{ones}]}}");

@@ -72,6 +72,7 @@ fn many_writes_in_unknown_order_are_no_trouble() {
 
 /// Memory has a limit of its own.
 #[test]
+#[ignore = "slow"]
 fn too_many_edges_are_not_decided() {
     // Every write overwrote the initial content, which every read saw.
     let all = 2_100;
