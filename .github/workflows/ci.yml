@@ -1,5 +1,5 @@
 # Checks every pull request. The other jobs take longer: they run only if the repository's variable DISTSYS_CI is
-# `full`, and two of them if they are started by hand. pages.yml checks a push to main before it is published.
+# `full`, and some of them if they are started by hand. pages.yml checks a push to main before it is published.
 name: CI
 
 on:
@@ -18,14 +18,30 @@ env:
   CHROMIUM: /usr/bin/google-chrome
 
 jobs:
-  everything:
+  # The jobs of the next one: the gate for a pull request, and otherwise each part of the release tier. The compiled
+  # modules may be stale between releases.
+  parts:
     if: github.event_name == 'pull_request' || github.event_name == 'workflow_dispatch' || vars.DISTSYS_CI == 'full'
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+      - id: list
+        run: echo "names=$(.ci/run release --list | grep -vx modules | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  checks:
+    needs: parts
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
       matrix:
-        tier: ${{ fromJSON(github.event_name == 'pull_request' && '["pull-request"]' || '["all", "builds"]') }}
-    timeout-minutes: ${{ github.event_name == 'pull_request' && 90 || 240 }}
+        part: ${{ fromJSON(github.event_name == 'pull_request' && '["gate"]' || needs.parts.outputs.names) }}
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -38,16 +54,18 @@ jobs:
           node-version: 26
       # `.ci/run` installs these only for root.
       - run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends poppler-utils valgrind webkit2gtk-driver xvfb xauth
+      - if: matrix.part == 'oldest-python'
+        uses: mamba-org/setup-micromamba@v2
       - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
             code/target/tools
-          key: ${{ runner.os }}-${{ hashFiles('code/Cargo.lock', '.ci/install-mdbook') }}
-      - if: github.event_name == 'pull_request'
+          key: ${{ runner.os }}-${{ matrix.part }}-${{ hashFiles('code/Cargo.lock', '.ci/install-mdbook', '.ci/tools') }}
+      - if: matrix.part == 'gate'
         run: .ci/pull-request HEAD^
-      - if: github.event_name != 'pull_request'
-        run: .ci/run ${{ matrix.tier }}
+      - if: matrix.part != 'gate'
+        run: .ci/run release ${{ matrix.part }}
 
   # The long searches, once a week. They take hours, so they have a job of their own, with GitHub's highest limit.
   thorough:
@@ -62,18 +80,7 @@ jobs:
       - run: .ci/install-mdbook
       - run: cargo book test --thorough
 
-  # The graders' searches with other seeds and timers, and in Python, once a week.
-  graders:
-    if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v5
-      - run: rustup toolchain install stable --profile minimal
-      - run: rustup default stable
-      - run: .ci/run grader-seeds python-mistakes
-
-  # The exercises compiled for speed, and the live labs compiled anew, once a week.
+  # The live labs compiled anew, once a week.
   compiled:
     if: vars.DISTSYS_CI == 'full' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
@@ -82,7 +89,6 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup toolchain install stable --profile minimal --component rust-src
       - run: rustup default stable
-      - run: .ci/run release
       - run: cargo book labs --compare
 
   # One request a week to the real Rust Playground, which compiles readers' edits.

@@ -30,7 +30,7 @@ async function recordedVerdicts({ page, programs, requests, url }) {
     assert.equal((await judged(page, programs.get("fifo_link-starter").program, [], { isFresh: false })).verdict.outcome, "broken");
     assert.deepEqual(requests, []);
     assert.deepEqual((await page.evaluate("performance.getEntriesByType('resource').map((it) => it.name)")).filter((it) => it.endsWith("judge.bin") || !it.startsWith(url)), []);
-    assert.deepEqual(recorded, (await judged(page, program, edit)).verdict, "run `BLESS=1 .ci/run judges`");
+    assert.deepEqual(recorded, (await judged(page, program, edit)).verdict, "run `BLESS=1 .ci/run verdicts`");
     assert.ok(recorded.run.effects.some(([, , { line }]) => line === lineOf(program, "ctx.deliver") + 2));
 }
 

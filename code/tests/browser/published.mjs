@@ -1,5 +1,5 @@
 // Run buttons of a published copy: pages from a server that only has files, and a stand-in for the Rust
-// Playground. `node test.mjs --all` runs every snippet of the notebook, else a few.
+// Playground. With DISTSYS_FULL, every snippet of the notebook is run, else a few.
 // @ts-check
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

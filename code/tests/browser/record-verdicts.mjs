@@ -45,7 +45,7 @@ const old = new Map(readdirSync(FOLDER).map((file) => [file, stored(file)]));
 const stale = [...new Set([...old.keys(), ...fresh.keys()])].filter((file) => old.get(file) !== fresh.get(file));
 for (const file of stale) {
     const json = fresh.get(file);
-    if (!isWriting) console.log(`FAILED  ${file} is stale: run \`BLESS=1 .ci/run judges\``);
+    if (!isWriting) console.log(`FAILED  ${file} is stale: run \`BLESS=1 .ci/run verdicts\``);
     else if (json === undefined) rmSync(join(FOLDER, file));
     else writeFileSync(join(FOLDER, file), `((window.notebook ??= {}).verdicts ??= {})["${file.split(".")[1]}"] = "${gzipSync(json, { level: 9 }).toString("base64")}";\n`);
 }

@@ -1,12 +1,11 @@
 // Tests the notebook as a reader uses it, in a real browser: under `cargo book serve`, and published.
 //
-//     npm ci && node test.mjs [page] [--all]
+//     npm ci && node test.mjs [page]
 //     node test.mjs --areas
 //
-// The page is a path in the book without its extension. With --all, every snippet of the notebook is
-// run as on a published site, and not only a few. --areas only prints the names of the areas.
+// The page is a path in the book without its extension. --areas only prints the names of the areas.
 //
-//     DISTSYS_FULL      also runs the sweeps (sweeps.mjs)
+//     DISTSYS_FULL      also runs the sweeps (sweeps.mjs), and every snippet as on a published site
 //     DISTSYS_NO_SKIPS  fails if a tool is missing
 //     AREA              one of the areas
 //     ONLY              a pattern for the names of the tests to run
@@ -56,7 +55,7 @@ import { testTypography } from "./typography.mjs";
 import { testWork } from "./work.mjs";
 
 const PAGE = process.argv.slice(2).find((word) => !word.startsWith("--")) ?? "ch02-models/2.4-fifo-links";
-const ALL = process.argv.includes("--all");
+const ALL = Boolean(process.env.DISTSYS_FULL);
 const THEMES = ["light", "rust", "coal", "navy", "ayu"];
 const ONLY = new RegExp(process.env.ONLY ?? "");
 /** A test that takes longer hangs. */

@@ -234,10 +234,7 @@ fn the_downloads_are_made_when_they_are_first_asked_for_after_a_build() {
 fn a_snippet_may_use_distsys_and_rand() {
     let root = shell::package_folder().join("../../..");
     let project = project::Project::at(&root);
-    let compile = move || match std::env::var("DISTSYS_CRATES") {
-        Ok(arguments) => Ok(arguments.lines().map(str::to_owned).collect()),
-        Err(_) => externs::Externs::build(&project).map(|crates| crates.arguments()),
-    };
+    let compile = move || externs::Externs::build(&project).map(|crates| crates.arguments());
     let site = Site::start_with(patient(), Arc::new(compile));
     let reply = site.run(
         "use rand::{Rng, SeedableRng, rngs::Xoshiro256PlusPlus};\n\

@@ -182,13 +182,9 @@ impl Compiled {
         })
     }
 
-    /// Returns the variables that tell the tests which scenarios are edited, where the programs of the exercises are, and
-    /// the compiler's arguments for `distsys`, so that no test compiles these once more.
+    /// Returns the variables that tell the tests which scenarios are edited, and where the programs are.
     fn variables(&self) -> BTreeMap<String, String> {
-        let mut variables = BTreeMap::from([
-            ("DISTSYS_PROGRAMS".into(), self.started_by_tests()),
-            ("DISTSYS_CRATES".into(), self.externs.arguments().join("\n")),
-        ]);
+        let mut variables = BTreeMap::from([("DISTSYS_PROGRAMS".into(), self.started_by_tests())]);
         // An empty variable may count as unset on Windows.
         variables.extend(self.edits.iter().map(|it| (EDITED.into(), it.scenarios.join(" ") + " ")));
         variables.extend(self.places_of_programs());

@@ -61,7 +61,8 @@ impl Tester<'_> {
         let mut outcome = self.snippets(pages)?;
         let whole: Vec<_> = pages.iter().map(|page| page.shown(self.project)).collect();
         outcome.problems.extend(own_crate::uncompiled(self.project, &whole, self.crates)?);
-        // Also with DISTSYS_FRESH, because the house rules run each recorded program again.
+        // Also with DISTSYS_FRESH, because the house rules run the recorded programs again, all of
+        // them for a release.
         let recorded = Recorded::Counts;
         outcome.add(editable::test(self.project, &whole, self.crates, self.passes, recorded)?);
         outcome.add(runs::check(self.project, pages, &Suites::of(self.project)?, self.passes));

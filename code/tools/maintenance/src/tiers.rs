@@ -3,13 +3,13 @@
 use std::time::Instant;
 
 use anyhow::Result;
-use checks::{CheckResult, Compiled, Mode, Part, Summary, Tests, downloads};
+use checks::{CheckResult, Mode, Part, Summary, Tests, downloads};
 use front::project::Project;
 use notes::page::Page;
 use snippets::passes::Passes;
 
 use crate::stale::Kind;
-use crate::{api_examples, browser, commands, generated, house_rules, variants};
+use crate::{browser, commands, generated, house_rules};
 
 /// Runs these tests, and the other checks of their tier. The searches that take long, and the
 /// browser, are only for [`Mode::Thorough`].
@@ -30,7 +30,7 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     }
     if let Some(compiled) = &checks::compile_as_check(project, tests.clone(), sum) {
         if tests.include(Part::Bundles) {
-            check_the_rest(project, &pages, compiled, sum);
+            house_rules::check_snippets(project, &pages, compiled, mode, sum);
         }
         if mode == Mode::Thorough {
             // Only the usual seeds give the figures on the pages. These are the same tests, so they
@@ -46,18 +46,6 @@ pub fn run(project: &Project, tests: &Tests, mode: Mode) -> Result<()> {
     }
     println!("all of it in {:.0} s", start.elapsed().as_secs_f64());
     summary.end()
-}
-
-/// Checks the examples in the library's documentation, and that the snippets of the lessons are
-/// strict enough.
-fn check_the_rest(project: &Project, pages: &[Page], compiled: &Compiled, sum: &mut Summary) {
-    house_rules::check_snippets(project, pages, &compiled.externs, sum);
-    sum.add("pairs of a lesson and a broken variant", || {
-        variants::check(project, pages, &compiled.with_zoo()?)
-    });
-    sum.add("examples in the documentation", || {
-        api_examples::check(project, &compiled.with("model_checker")?).map(CheckResult::from)
-    });
 }
 
 /// Types the commands that README and the pages print, and checks the recorded runs and the
