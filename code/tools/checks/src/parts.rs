@@ -1,4 +1,4 @@
-//! The parts of `cargo book test --rest`, which `.ci/run` reports one by one.
+//! The parts of `cargo book test --rest`.
 
 use std::path::Path;
 use std::str::FromStr;
