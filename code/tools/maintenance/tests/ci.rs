@@ -95,7 +95,8 @@ fn the_gate_fails_if_it_gains_a_build_or_leaves_a_file_behind() {
         r#"compile() { CARGO_PKG_NAME=$1 CARGO_MANIFEST_DIR=$PWD/$1 "$RUSTC_WRAPPER" true --crate-type lib; }
         check_tests() {
             for _ in $(seq 0 $MOST_RECOMPILED); do compile code/ours && compile tiny; done
-            for _ in $(seq $MOST_BOOKS); do mdbook build --dest-dir site && mdbook build tiny; done
+            for _ in $(seq 2 $MOST_BOOKS); do mdbook build --dest-dir site && mdbook build tiny; done
+            for side in a b; do MDBOOK_PREPROCESSOR__NOTEBOOK__PREVIEW=true mdbook build . -d $side; done
             eval "$MORE"
         }
         "#,
