@@ -1,7 +1,8 @@
 //! Every sentence of a report is true of its run, and the listed events are enough to break the guarantee.
 //!
-//! The checks use the simulator and its trace, but nothing of the grader's replay. `ONLY=part-of-name` selects mistakes of the zoo,
-//! and `SHOW=1` prints their screens, each with its length and with where it has the first event that the mistake changes.
+//! The checks use the simulator and its trace, but nothing of the grader's replay.
+//! `ONLY=part-of-name` selects mistakes of the zoo, and `SHOW=1` prints their screens, each with
+//! its length and with where it has the first event that the mistake changes.
 
 mod faults;
 mod headline;
@@ -235,7 +236,8 @@ fn check_all(reports: impl Iterator<Item = (&'static str, Report)>) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Checks the report on a mistake. A quick test checks only those that take little time, and blessing none.
+/// Checks the report on a mistake. A quick test checks only those that take little time, and
+/// blessing none.
 pub(crate) fn check_report_on(mistake: &Solution) {
     let is_quick = QUICK.iter().any(|start| mistake.name.starts_with(start));
     if (is_quick || !support::effort::quick()) && std::env::var_os("BLESS").is_none() {

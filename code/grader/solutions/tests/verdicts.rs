@@ -1,5 +1,5 @@
-//! The grader accepts every correct solution, and rejects every mistake without `--thorough`, with a
-//! true report. There is a test for each.
+//! The grader accepts every correct solution, and rejects every mistake without `--thorough`, with
+//! a true report. There is a test for each.
 
 use crate::shortcuts::Candidate;
 use grader::{Effort, Failure, Grade, Why, watched};

@@ -1,6 +1,6 @@
 //! Determinism: every run gives the same trace, byte for byte, twice in one process and in another
-//! process. `.ci/run optimised` compares the output of the exercises with the same golden file when they are
-//! compiled for speed.
+//! process. `.ci/run optimised` compares the output of the exercises with the same golden file when
+//! they are compiled for speed.
 //!
 //! The pinned hashes hold on every machine only if random draws are independent of each other, and no value that is
 //! drawn, stored or hashed is a float or a `usize`.

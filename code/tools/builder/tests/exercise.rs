@@ -11,7 +11,8 @@ fn new(number: u32, folder: &Path) -> Output {
     builder.arg("new").arg(number.to_string()).arg(folder).output().unwrap()
 }
 
-/// Starts Cargo in a project. All share one target folder, so that the library is compiled once for each topic.
+/// Starts Cargo in a project. All share one target folder, so that the library is compiled once for
+/// each topic.
 fn cargo(command: &str, folder: &Path) -> Output {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("copied-exercises");
     let mut cargo = shell::cargo();

@@ -182,7 +182,8 @@ impl Compiled {
         })
     }
 
-    /// Returns the variables that tell the tests which scenarios are edited, and where the programs are.
+    /// Returns the variables that tell the tests which scenarios are edited, and where the programs
+    /// are.
     fn variables(&self) -> BTreeMap<String, String> {
         let mut variables = BTreeMap::from([("DISTSYS_PROGRAMS".into(), self.started_by_tests())]);
         // An empty variable may count as unset on Windows.

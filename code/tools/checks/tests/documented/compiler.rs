@@ -1,4 +1,5 @@
-//! Type-checks programs against the crates of the shared build, so that no library is compiled again.
+//! Type-checks programs against the crates of the shared build, so that no library is compiled
+//! again.
 
 use std::fmt::Write as _;
 
