@@ -1,19 +1,22 @@
-//! The answers in the exercises' folders. Each one asserts a law, so it passes if it runs. Its recorded output pins the
-//! numbers that a page shows.
+//! The answers in the exercises' folders, with their tests.
 
-use std::process::Command;
+use std::process::{Command, Output};
 use tests::effort;
 use tests::programs::{exercises, text};
 
-/// Includes each answer in a module with its test, so that `main` can stay private.
+/// Includes each answer with its tests, as `examples/program/answer.rs` does, but in the shared build.
 macro_rules! answers {
     ($($name:ident,)*) => {$(
         mod $name {
             include!(concat!("../examples/", stringify!($name), "/main.rs"));
 
             #[test]
-            fn holds() {
+            fn main_succeeds() {
                 main();
+            }
+
+            mod tests {
+                include!(concat!("../examples/", stringify!($name), "/tests.rs"));
             }
         }
     )*};
@@ -44,20 +47,46 @@ answers! {
     ex22_multi_value_map,
 }
 
+/// Types a command of Cargo in an exercise's folder.
+fn cargo_in(exercise: &str, arguments: &[&str]) -> Output {
+    let folder = shell::code_folder().join("examples").join(exercise);
+    Command::new(env!("CARGO")).args(arguments).current_dir(folder).output().unwrap()
+}
+
 /// Unlike the tests above, this notices a folder whose Cargo.toml lacks a topic. It needs a build of its own.
 #[test]
-fn cargo_run_in_a_folder_prints_the_answer_without_a_warning() {
+fn cargo_runs_and_tests_a_folder_without_a_warning_and_an_argument_is_refused() {
     let mut exercises = exercises();
     if effort::quick() {
         exercises.retain(|name| ["ex04_fifo_link", "ex20_linearizable"].contains(&name.as_str()));
     }
     assert!(exercises.len() >= 2);
     for name in exercises {
-        let folder = shell::code_folder().join("examples").join(&name);
-        let mut cargo = Command::new(env!("CARGO"));
-        let output = cargo.args(["run", "--locked"]).current_dir(folder).output().unwrap();
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success() && !said.contains("warning"), "{name}: {said}");
-        assert!(!text(&output).is_empty(), "{name} prints nothing");
+        let [run, test] = ["run", "test"].map(|command| {
+            let output = cargo_in(&name, &[command, "--locked"]);
+            let said = String::from_utf8_lossy(&output.stderr);
+            assert!(output.status.success() && !said.contains("warning"), "{name}: {said}");
+            text(&output)
+        });
+        assert!(!run.is_empty(), "{name} prints nothing");
+        assert!(test.contains("answer::tests::"), "{name} has no test");
+
+        let refused = cargo_in(&name, &["run", "--quiet", "--", "--seed", "7"]);
+        let number: u32 = name[2..4].parse().unwrap();
+        let advice = format!("`cargo book exercise {number} --help`");
+        assert_eq!((refused.status.code(), text(&refused).as_str()), (Some(2), ""), "{name}");
+        assert!(String::from_utf8_lossy(&refused.stderr).contains(&advice), "{name}");
+    }
+}
+
+#[test]
+fn a_folder_compiles_no_judge_and_a_simulator_only_if_it_runs_one() {
+    let packages = |name| text(&cargo_in(name, &["tree", "--edges", "normal", "--prefix", "none"]));
+    let has =
+        |packages: &str, name| packages.lines().any(|line| line.split(' ').next() == Some(name));
+    let (link, clock) = (packages("ex04_fifo_link"), packages("ex07_ntp_error"));
+    assert!(has(&link, "simulator") && has(&clock, "algorithms") && !has(&clock, "simulator"));
+    for judge in ["figures", "properties", "scenarios", "search"] {
+        assert!(!has(&link, judge), "{judge}");
     }
 }

@@ -1,78 +1,42 @@
-// Exercise 1: frames separate the messages, and request IDs let responses overtake.
-
-use distsys::layer::names::{A, B};
-use distsys::layer::{Layer, MILLIS, Time};
-use distsys::link::{Fifo, Retransmit};
-use distsys::rpc::{Connection, Decoder, Matching, Procedure, frame};
-use distsys::service::{Call, CallEvent, OpId};
-use distsys::sim::{Network, What, World};
+// Exercise 1: a length marks the end of each message, and an ID names its request.
 
 /// The requests, each with the time that the server needs for it, in ms.
-const REQUESTS: [(&str, Time); 3] = [("report", 500), ("price", 5), ("stock", 3)];
-/// The stream arrives in pieces of this many bytes.
-const PIECE: usize = 7;
+const REQUESTS: [(&str, u32); 3] = [("report", 500), ("price", 5), ("stock", 3)];
 
-/// A server that works for the given time and then returns the request's name.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Echo;
-
-impl Procedure for Echo {
-    type Args = (String, Time);
-    type Result = String;
-    fn takes(&self, (_, work): &Self::Args) -> Time {
-        work * MILLIS
-    }
-    fn execute(&mut self, (name, _): &Self::Args) -> String {
-        name.clone()
-    }
+/// Returns the bytes of a message: the length of its text, its request ID, and the text.
+fn frame(id: u8, text: &str) -> Vec<u8> {
+    let length = u8::try_from(text.len()).expect("the length fits into one byte");
+    [&[length, id], text.as_bytes()].concat()
 }
 
-/// Writes the requests to a stream, and returns the messages that the receiver finds.
-pub(crate) fn through_a_stream() -> Vec<String> {
-    let frames = REQUESTS.map(|(name, _)| frame(name.as_bytes()).expect("a name fits a frame"));
-    let (mut decoder, mut messages) = (Decoder::default(), Vec::new());
-    for piece in frames.concat().chunks(PIECE) {
-        decoder.push(piece);
-        while let Ok(Some(message)) = decoder.next_message() {
-            messages.push(String::from_utf8_lossy(&message).into_owned());
-        }
-    }
-    messages
+/// Removes the first message from the buffer, if all of its bytes have arrived.
+fn next_message(buffer: &mut Vec<u8>) -> Option<(u8, String)> {
+    let &[length, id] = buffer.first_chunk()?;
+    let end = 2 + usize::from(length);
+    let text = String::from_utf8_lossy(buffer.get(2..end)?).into_owned();
+    buffer.drain(..end);
+    Some((id, text))
 }
 
-/// Sends all requests at once, and returns the time of the first response, in ms.
-pub(crate) fn first_response(matching: Matching, network: Network, seed: u64) -> Time {
-    let tcp = Fifo::new(2).over(Retransmit::new(2));
-    let node = Connection::new(Echo, matching).over(tcp);
-    let mut world = World::new(seed, vec![node; 2]).with_network(network);
-    for (number, (name, work)) in (0..).zip(REQUESTS) {
-        let op = OpId { client: 0, number };
-        world.request(A, Call { op, to: B, args: (name.to_string(), work) });
-    }
-    world.run().expect("the run ends");
-
-    let mut first = Time::MAX;
-    for record in world.trace().records {
-        if let What::Deliver { indication: CallEvent::Return { op, result } } = record.what {
-            let (name, _) = REQUESTS[op.number as usize];
-            println!("  {name:6} is answered after {:3} ms", record.at / MILLIS);
-            assert_eq!(result.as_deref(), Ok(name), "each call should get its own result");
-            first = first.min(record.at / MILLIS);
-        }
-    }
-    first
+/// Returns the server's stream of bytes. It responds to each request as soon as it can.
+fn responses() -> Vec<u8> {
+    let mut requests: Vec<_> = (0..).zip(REQUESTS).collect();
+    requests.sort_by_key(|&(_, (_, time))| time);
+    requests.iter().flat_map(|&(id, (name, _))| frame(id, &format!("the {name}"))).collect()
 }
 
 fn main() {
-    let messages = through_a_stream();
-    println!("Reassembled from pieces of {PIECE} bytes: {}", messages.join(", "));
-    println!("Matching by order:");
-    let by_order = first_response(Matching::ByOrder, Network::calm(), 0);
-    println!("Matching by request ID:");
-    let by_id = first_response(Matching::ByNumber, Network::calm(), 0);
-
-    let (_, slow) = REQUESTS[0];
-    assert_eq!(messages, REQUESTS.map(|(name, _)| name), "framing should preserve messages");
-    assert!(by_order > slow, "by order, every response should wait for the first request");
-    assert!(by_id <= by_order, "IDs should never delay the first response");
+    println!("response    matched by ID  matched by order");
+    let (mut buffer, mut position) = (Vec::new(), 0);
+    // TCP may cut the stream anywhere.
+    for chunk in responses().chunks(7) {
+        buffer.extend(chunk);
+        while let Some((id, text)) = next_message(&mut buffer) {
+            let (by_id, _) = REQUESTS[usize::from(id)];
+            let (by_order, _) = REQUESTS[position];
+            let mark = if by_order == by_id { "" } else { " (wrong)" };
+            println!("{text:10}  {by_id:13}  {by_order}{mark}");
+            position += 1;
+        }
+    }
 }

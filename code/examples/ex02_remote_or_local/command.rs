@@ -1,19 +1,16 @@
 //! The command `cargo book exercise 2`: how a remote call differs from a local one.
-//! The answer that the page shows is `main.rs`.
 //!
-//! For each of the answer's scenarios, it compares byte for byte what the shop has seen when it gives up.
+//! It simulates the scenarios of `main.rs`, and compares byte for byte what the shop has seen when it gives up.
 
-#[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "main.rs"]
-mod answer;
-
-use answer::Node;
 use distsys::draw::label;
-use distsys::layer::names::A;
-use distsys::layer::{MILLIS, Time};
-use distsys::service::CallEvent;
-use distsys::sim::{Fault, Script, Text, What, World};
+use distsys::layer::names::{A as SHOP, B as SERVER};
+use distsys::layer::{Layer, MILLIS, Time};
+use distsys::rpc::payments::{PaymentRequest, PaymentStatus};
+use distsys::rpc::{Payments, Rpc, Stub, Typed};
+use distsys::service::{Call, CallEvent, OpId};
+use distsys::sim::{Fate, Fault, Network, PacketId, Script, Text, What, World};
 use distsys::spec::view::{Seen, view};
+use distsys::stack::Stack;
 use std::process::ExitCode;
 
 const HELP: &str = "\
@@ -57,15 +54,35 @@ fn options() -> Result<Option<Time>, String> {
     Ok(Some(slow * MILLIS))
 }
 
-/// Returns the answer's scenarios, in which the slow server has this delay.
+/// Returns the faults of each scenario. The server works on the call from 10 to 15 ms.
 fn scenarios(slow: Time) -> [(&'static str, Script); 7] {
-    let mut scenarios = answer::scenarios();
-    for (_, fault) in scenarios.iter_mut().flat_map(|(_, script)| &mut script.faults).flatten() {
-        if let Fault::Slow(_, delay) = fault {
-            *delay = slow;
-        }
-    }
-    scenarios
+    let lose_first = |from, to| {
+        let packet = PacketId { from, to, ordinal: 1, copy: 0 };
+        Script { fates: [(packet, Fate::Lost)].into(), ..Script::default() }
+    };
+    let at = |ms, fault| Script { faults: Some(vec![(ms * MILLIS, fault)]), ..Script::default() };
+    [
+        ("the request is lost", lose_first(SHOP, SERVER)),
+        ("the response is lost", lose_first(SERVER, SHOP)),
+        ("the server is down", at(0, Fault::Crash(SERVER))),
+        ("the server crashes before charging", at(12, Fault::Crash(SERVER))),
+        // The crash follows the server's next effect, which is to charge the card.
+        ("the server crashes after charging", at(12, Fault::CrashWithin(SERVER, 1))),
+        ("the server is slow", at(5, Fault::Slow(SERVER, slow))),
+        ("nothing goes wrong", Script::default()),
+    ]
+}
+
+type Node = Stack<Stub<Payments, Typed>, Rpc<PaymentRequest, PaymentStatus>>;
+
+/// Returns a world in which the shop is about to make one call.
+fn call(faults: Script) -> World<Node> {
+    let stub: Stub<Payments, Typed> = Stub::new(Payments::new(5 * MILLIS));
+    let node = stub.over(Rpc::new().with_tries(1));
+    let mut world = World::new(0, vec![node; 2]).with_network(Network::calm()).with_script(faults);
+    let op = OpId { client: 0, number: 0 };
+    world.request(SHOP, Call { op, to: SERVER, args: PaymentRequest::example() });
+    world
 }
 
 /// The outcome of one situation.
@@ -111,10 +128,10 @@ fn exercise(slow: Time) -> Result<bool, String> {
 
 /// Runs one situation.
 fn look(script: Script) -> Result<Outcome, String> {
-    let mut world = answer::call(script);
+    let mut world = call(script);
     world.run_until(50 * MILLIS).map_err(|error| error.to_string())?;
-    let trace = view(&world.trace().text(), A);
-    let state = world.node(A).map_or_default(|state| format!("{state:#?}"));
+    let trace = view(&world.trace().text(), SHOP);
+    let state = world.node(SHOP).map_or_default(|state| format!("{state:#?}"));
     let by_then = charged(&world);
     world.run().map_err(|error| error.to_string())?;
     Ok(Outcome { trace, state, charged: [by_then, charged(&world)] })

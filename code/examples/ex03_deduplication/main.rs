@@ -1,38 +1,55 @@
-// Exercise 3: the server stores each client's last call, so it executes no call twice.
-// The algorithm is in code/src/algorithms/rpc/dedup.rs.
+// Exercise 3: the server executes a request only if its ID is new.
 
-use distsys::layer::names::{A as SHOP, B as SERVER};
-use distsys::layer::{Layer, MILLIS};
-use distsys::rpc::dedup::Dedup;
-use distsys::rpc::payments::{PaymentRequest, PaymentStatus};
-use distsys::rpc::{Payments, Rpc, Stub, Typed};
-use distsys::service::{Call, CallEvent, OpId, RemoteCall};
-use distsys::sim::{Fate, Network, Node, PacketId, Script, World};
+use std::collections::BTreeMap;
 
-/// The number of responses that the network loses. The shop retries after each of them.
-const LOST: u64 = 2;
+/// The IDs of the shop's requests. It sends purchase 1 three times, because two responses
+/// are lost. Purchase 2 has the same price, but is no duplicate.
+const REQUESTS: [u64; 4] = [1, 1, 1, 2];
+/// The server crashes and recovers after this many requests.
+const CRASH_AFTER: usize = 2;
 
-/// Makes one payment, and returns how often the server charges the card.
-fn charges(node: impl Node<Implements = RemoteCall<PaymentRequest, PaymentStatus>>) -> usize {
-    let response = |ordinal| PacketId { from: SERVER, to: SHOP, ordinal, copy: 0 };
-    let fates = (1..=LOST).map(|ordinal| (response(ordinal), Fate::Lost)).collect();
-    let script = Script { fates, ..Script::default() };
-    let mut world = World::new(0, vec![node; 2]).with_network(Network::calm()).with_script(script);
-    let op = OpId { client: 0, number: 0 };
-    world.request(SHOP, Call { op, to: SERVER, args: PaymentRequest::example() });
-    world.run().expect("the run ends");
+#[derive(Default)]
+struct Server {
+    /// The effect of the calls, which is in stable storage.
+    charges: u32,
+    /// The record: each ID that has been processed, with its result.
+    results: BTreeMap<u64, String>,
+}
 
-    let events = world.trace().indications(SERVER);
-    events.iter().filter(|event| matches!(event, CallEvent::Executed { .. })).count()
+impl Server {
+    fn on_request(&mut self, id: u64) -> String {
+        // A duplicate gets the stored result.
+        if let Some(result) = self.results.get(&id) {
+            return result.clone();
+        }
+        // The effect and the record must reach stable storage in one atomic write.
+        self.charges += 1;
+        let result = format!("receipt {}", self.charges);
+        self.results.insert(id, result.clone());
+        result
+    }
+}
+
+/// Returns the number of charges and the responses. `forgets` says after which requests the
+/// server loses its record.
+fn run(forgets: impl Fn(usize) -> bool) -> (u32, Vec<String>) {
+    let (mut server, mut responses) = (Server::default(), Vec::new());
+    for id in REQUESTS {
+        responses.push(server.on_request(id));
+        if forgets(responses.len()) {
+            server.results.clear();
+        }
+    }
+    (server.charges, responses)
 }
 
 fn main() {
-    let stub: Stub<Payments, Typed> = Stub::new(Payments::new(5 * MILLIS));
-    let with_retries = charges(stub.clone().over(Rpc::new()));
-    let with_table = charges(stub.over(Dedup::new(1).over(Rpc::new())));
-    println!("The shop makes one payment, and {LOST} responses are lost.");
-    println!("Charges with retries alone:  {with_retries}");
-    println!("Charges with deduplication:  {with_table}");
-
-    assert_eq!(with_table, 1, "the server should execute the call once");
+    println!("record of IDs      charges  responses to {REQUESTS:?}");
+    for (design, (charges, responses)) in [
+        ("none", run(|_| true)),
+        ("in memory", run(|handled| handled == CRASH_AFTER)),
+        ("in stable storage", run(|_| false)),
+    ] {
+        println!("{design:17}  {charges:7}  {}", responses.join(", "));
+    }
 }

@@ -1,48 +1,74 @@
-// Exercise 5: with its counters on stable storage, a FIFO link survives a crash.
-// The algorithm is in code/src/algorithms/link/durable.rs.
+// Exercise 5: with its state in stable storage, a FIFO link survives crashes.
 
-use distsys::layer::names::{A, B};
-use distsys::layer::{Layer, MILLIS};
-use distsys::link::Retransmit;
-use distsys::link::durable::{Boundary, DurableFifo};
-use distsys::service::SendTo;
-use distsys::sim::{Fault, Network, World};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-const WORDS: [&str; 3] = ["alfa", "bravo", "charlie"];
+type Msg = &'static str;
 
-/// Sends a word every 200 ms, and returns the words that B delivers. B crashes while it
-/// handles the second word, after this number of effects, and then recovers.
-fn delivered(boundary: Boundary, effects: u32) -> Vec<&'static str> {
-    let link = DurableFifo::new(2, boundary).over(Retransmit::new(2));
-    let mut world = World::new(0, vec![link; 2]).with_network(Network::calm());
-    for (i, msg) in (0..).zip(WORDS) {
-        world.request_at(i * 200 * MILLIS, A, SendTo { to: B, msg });
-    }
-    world.fault_at(205 * MILLIS, Fault::CrashWithin(B, effects));
-    world.fault_at(300 * MILLIS, Fault::Recover(B));
-    world.run().expect("the run ends");
-    world.trace().indications(B).iter().map(|delivery| delivery.msg).collect()
+#[derive(Default)]
+struct Sender {
+    last_sent: u64,
+    unconfirmed: BTreeMap<u64, Msg>,
 }
 
-/// Prints and returns the outcomes of a crash at each point of B's handler.
-fn outcomes(title: &str, boundary: Boundary) -> BTreeSet<Vec<&'static str>> {
-    let outcomes: BTreeSet<_> = (0..10).map(|effects| delivered(boundary, effects)).collect();
-    println!("If B {title}, it delivers one of:");
-    for words in &outcomes {
-        println!("  {}", words.join(" "));
+impl Sender {
+    /// Stores a message and the new counter, in one atomic step before it is sent.
+    fn store(&mut self, msg: Msg) -> (u64, Msg) {
+        self.last_sent += 1;
+        self.unconfirmed.insert(self.last_sent, msg);
+        (self.last_sent, msg)
     }
-    outcomes
+}
+
+struct Receiver {
+    next_received: u64,
+    buffer: BTreeMap<u64, Msg>,
+}
+
+impl Receiver {
+    fn new() -> Self {
+        Receiver { next_received: 1, buffer: BTreeMap::new() }
+    }
+
+    /// Stores a message unless it is an old one, and returns the number to confirm.
+    fn receive(&mut self, (number, msg): (u64, Msg), delivered: &mut Vec<Msg>) -> u64 {
+        if number >= self.next_received {
+            self.buffer.insert(number, msg);
+        }
+        while let Some(msg) = self.buffer.remove(&self.next_received) {
+            // At least once: a crash between these two lines would repeat the delivery.
+            delivered.push(msg);
+            self.next_received += 1;
+        }
+        number
+    }
+}
+
+/// Plays one story, and returns B's deliveries. Exercise 4's link has no stable storage.
+fn story(is_stable: bool) -> Vec<Msg> {
+    let (mut a, mut b, mut delivered) = (Sender::default(), Receiver::new(), Vec::new());
+    a.store("alfa"); // Its packet is lost, so bravo arrives early.
+    let confirmed = b.receive(a.store("bravo"), &mut delivered);
+    a.unconfirmed.remove(&confirmed);
+
+    for (crashing, next) in [('A', "charlie"), ('B', "delta")] {
+        if is_stable {
+            // When either node has recovered, A resends all unconfirmed messages.
+            for packet in a.unconfirmed.clone() {
+                a.unconfirmed.remove(&b.receive(packet, &mut delivered));
+            }
+        } else if crashing == 'A' {
+            a = Sender::default();
+        } else {
+            b = Receiver::new();
+        }
+        // The confirmation of this message is still in flight at the next crash.
+        b.receive(a.store(next), &mut delivered);
+    }
+    delivered
 }
 
 fn main() {
-    println!("A sends {}. B crashes once, and recovers.", WORDS.join(" "));
-    for words in outcomes("stores a message's number first", Boundary::AtMostOnce) {
-        let is_repeated = words.array_windows().any(|[first, second]| first == second);
-        assert!(!is_repeated, "at most once, no word should be repeated");
-    }
-    for mut words in outcomes("stores the number last", Boundary::AtLeastOnce) {
-        words.dedup();
-        assert_eq!(words, WORDS, "at least once, no word should be skipped");
-    }
+    println!("A sends alfa and bravo, crashes, and sends charlie. B crashes. A sends delta.");
+    println!("Exercise 4's link:    B delivers {}", story(false).join(" "));
+    println!("With stable storage:  B delivers {}", story(true).join(" "));
 }

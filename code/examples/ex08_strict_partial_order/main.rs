@@ -1,46 +1,49 @@
 // Exercise 8: happens-before is a strict partial order, unless messages go back in time.
 
-use distsys::clock::happens_before::{Event, happens_before, in_time};
-use distsys::layer::names::{A, B, C};
+use std::collections::BTreeSet;
+
+/// An event's node and, if it receives a message, the index of the event that sent it.
+type Event = (char, Option<usize>);
 
 /// A sends a message to B, which then sends one to C.
-const FIRST: &[Event] = &[
-    Event { node: A, received: None },    // e0 sends
-    Event { node: B, received: Some(0) }, // e1 receives from e0
-    Event { node: B, received: None },    // e2 sends
-    Event { node: C, received: None },    // e3 is a local event
-    Event { node: C, received: Some(2) }, // e4 receives from e2
-];
+const FIRST: [Event; 4] = [('A', None), ('B', Some(0)), ('B', None), ('C', Some(2))];
+/// A receives the reply to a message that it has not sent yet, which physics rules out.
+const SECOND: [Event; 4] = [('A', Some(3)), ('A', None), ('B', Some(1)), ('B', None)];
 
-/// A receives the reply to a message that it has not sent yet.
-const SECOND: &[Event] = &[
-    Event { node: A, received: Some(3) }, // e0 receives from e3
-    Event { node: A, received: None },    // e1 sends
-    Event { node: B, received: Some(1) }, // e2 receives from e1
-    Event { node: B, received: None },    // e3 sends
-];
-
-/// Prints each event with all the events that it happened before.
-fn show(title: &str, events: &[Event]) {
-    let before = happens_before(events);
-    // This searches for a schedule in which each message is sent before it arrives.
-    let is_possible = in_time(events).is_some();
-    println!("{title} is {}:", if is_possible { "possible" } else { "impossible" });
-    for a in 0..before.size() {
-        let later = (0..before.size()).filter(|&b| before.holds(a, b));
-        let later: Vec<_> = later.map(|b| format!("e{b}")).collect();
-        println!("  e{a} → {{{}}}", later.join(", "));
+/// Returns all pairs (a, b) with a → b.
+fn happens_before(events: &[Event]) -> BTreeSet<(usize, usize)> {
+    let mut before = BTreeSet::new();
+    for (b, &(node, sent_by)) in events.iter().enumerate() {
+        // Rule 1: an earlier event at the same node.
+        before.extend((0..b).filter(|&a| events[a].0 == node).map(|a| (a, b)));
+        // Rule 2: the sending of the message that b receives.
+        before.extend(sent_by.map(|a| (a, b)));
     }
-    println!("  irreflexive: {}", before.is_irreflexive());
-    println!("  transitive:  {}", before.is_transitive());
-    println!("  asymmetric:  {}", before.is_asymmetric());
+    // Rule 3: a → c and c → b give a → b. One pass over the middle events is enough.
+    for c in 0..events.len() {
+        for (a, _) in before.clone().into_iter().filter(|&(_, end)| end == c) {
+            let later: Vec<_> = (0..events.len()).filter(|&b| before.contains(&(c, b))).collect();
+            before.extend(later.into_iter().map(|b| (a, b)));
+        }
+    }
+    before
+}
 
-    // Transitivity is part of the definition. The other two depend on physics.
-    assert_eq!(before.is_irreflexive(), is_possible, "only time travel should give a → a");
-    assert_eq!(before.is_asymmetric(), is_possible, "only time travel should give a → b → a");
+/// Returns whether happens-before is irreflexive, transitive and asymmetric.
+fn properties(events: &[Event]) -> [bool; 3] {
+    let before = happens_before(events);
+    let holds = |a, b| before.contains(&(a, b));
+    [
+        before.iter().all(|&(a, b)| a != b),
+        before.iter().all(|&(a, b)| (0..events.len()).all(|c| !holds(b, c) || holds(a, c))),
+        before.iter().all(|&(a, b)| !holds(b, a)),
+    ]
 }
 
 pub(crate) fn main() {
-    show("The first execution", FIRST);
-    show("The second execution", SECOND);
+    println!("execution  irreflexive  transitive  asymmetric");
+    for (name, events) in [("first", FIRST), ("second", SECOND)] {
+        let [irreflexive, transitive, asymmetric] = properties(&events);
+        println!("{name:9}  {irreflexive:11}  {transitive:10}  {asymmetric}");
+    }
 }

@@ -1,46 +1,54 @@
 // Exercise 12: the vector timestamp of every event in the run of exercise 10.
 
-use distsys::clock::Vector;
-use distsys::clock::happens_before::{Event, happens_before};
-use distsys::clock::logical::stamp;
-use distsys::layer::NodeId;
+use Action::{Receives, Sends};
+use Node::{A, B, C, D};
+use std::collections::BTreeMap;
 
-/// The events at A, B, C and D, in order.
-const RUN: &[&[&str]] = &[
-    &["send m1", "send m2", "send m3", "receive m7", "send m8"],
-    &["receive m1", "send m4", "send m5", "receive m8", "receive m9"],
-    &["receive m2", "receive m5", "send m6", "send m7", "send m9"],
-    &["receive m3", "receive m4", "receive m6"],
-];
-
-pub(crate) fn main() {
-    let (names, events) = (RUN.concat(), events(RUN));
-    let clocks = vec![Vector::new(RUN.len() as u32); RUN.len()];
-    let times = stamp(clocks, &events).expect("no message may arrive before it is sent");
-    for (i, event) in events.iter().enumerate() {
-        println!("{}  {:10}  {}", event.node, names[i], times[i]);
-    }
-
-    let before = happens_before(&events);
-    for (a, first) in times.iter().enumerate() {
-        for (b, second) in times.iter().enumerate() {
-            assert_eq!(first < second, before.holds(a, b), "V(a) < V(b) should mean a → b");
-        }
-    }
+#[derive(Clone, Copy, Debug)]
+enum Node {
+    A,
+    B,
+    C,
+    D,
 }
 
-/// Lists the events node by node, and links each receive event to its send event.
-fn events(run: &[&[&str]]) -> Vec<Event> {
-    let names = run.concat();
-    let send_of = |message| {
-        let send = format!("send {message}");
-        names.iter().position(|name| *name == send).expect("a received message must be sent")
-    };
-    let mut events = Vec::new();
-    for (node, steps) in (0..).map(NodeId).zip(run) {
-        for step in *steps {
-            events.push(Event { node, received: step.strip_prefix("receive ").map(send_of) });
+#[derive(Clone, Copy, Debug)]
+enum Action {
+    Sends,
+    Receives,
+}
+
+/// The events of the diagram, each with the number of its message.
+#[rustfmt::skip]
+const RUN: [(Node, Action, u32); 18] = [
+    (A, Sends, 1), (B, Receives, 1), (A, Sends, 2), (A, Sends, 3), (C, Receives, 2),
+    (B, Sends, 4), (D, Receives, 3), (B, Sends, 5), (D, Receives, 4), (C, Receives, 5),
+    (C, Sends, 6), (D, Receives, 6), (C, Sends, 7), (A, Receives, 7), (A, Sends, 8),
+    (C, Sends, 9), (B, Receives, 8), (B, Receives, 9),
+];
+
+/// Returns the timestamp of each event, with entries for A, B, C and D.
+fn timestamps(run: &[(Node, Action, u32)]) -> Vec<[u64; 4]> {
+    let (mut vectors, mut times) = ([[0; 4]; 4], Vec::new());
+    let mut in_message: BTreeMap<u32, [u64; 4]> = BTreeMap::new();
+    for &(node, action, message) in run {
+        let vector = &mut vectors[node as usize];
+        if let Receives = action {
+            for (own, received) in vector.iter_mut().zip(in_message[&message]) {
+                *own = u64::max(*own, received);
+            }
         }
+        vector[node as usize] += 1;
+        if let Sends = action {
+            in_message.insert(message, *vector);
+        }
+        times.push(*vector);
     }
-    events
+    times
+}
+
+pub(crate) fn main() {
+    for ((node, action, message), vector) in RUN.into_iter().zip(timestamps(&RUN)) {
+        println!("{:14} {vector:?}", format!("{node:?} {action:?} m{message}"));
+    }
 }

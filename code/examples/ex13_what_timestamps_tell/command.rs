@@ -1,18 +1,12 @@
 //! The command `cargo book exercise 13`: conclusions from the timestamps of exercises 10 and 12 about pairs of events.
 //! The answer that the page shows is `main.rs`.
 
-#[expect(dead_code, reason = "the answer has its own `main`")]
 #[path = "main.rs"]
 mod answer;
 
-use answer::{by_lamport, by_vectors};
 use distsys::clock::{Lamport, Vector, VectorTime};
 use notebook::stamps::Practice;
 use std::process::ExitCode;
-
-/// The pairs that the exercise asks about.
-const PAIRS: [[&str; 2]; 3] =
-    [["send m2", "send m3"], ["send m3", "send m5"], ["send m5", "send m9"]];
 
 pub(crate) fn main() -> ExitCode {
     let about = "Exercise 13: what Lamport and vector timestamps tell us about pairs of events.";
@@ -22,29 +16,10 @@ pub(crate) fn main() -> ExitCode {
     };
     let numbers = Practice::of(&Lamport::new());
     let vectors = Practice::of(&Vector::new(4));
-    println!("The three pairs, a and b\n");
-    for [a, b] in PAIRS {
-        print_pair(&numbers, &vectors, a, b);
-    }
+    answer::main();
+    println!();
     print_counts(&numbers, &vectors);
     vectors.draw(file)
-}
-
-fn print_pair(numbers: &Practice<u64>, vectors: &Practice<VectorTime>, a: &str, b: &str) {
-    let (Some(la), Some(lb)) = (numbers.time(a), numbers.time(b)) else { return };
-    let (Some(va), Some(vb)) = (vectors.time(a), vectors.time(b)) else { return };
-    let (Some(first), Some(second)) = (vectors.event(a), vectors.event(b)) else { return };
-    let before = &vectors.before;
-    let truth = match (before.holds(first, second), before.holds(second, first)) {
-        (true, _) => "a -> b",
-        (_, true) => "b -> a",
-        _ => "a || b",
-    };
-    println!("  {a} and {b}");
-    println!("    in the run        {truth}");
-    // The command compares only the numbers, and ignores where the events occurred.
-    println!("    Lamport           {la} and {lb}: {}", by_lamport(*la, *lb, false));
-    println!("    vectors           {va} and {vb}: {}\n", by_vectors(va, vb));
 }
 
 /// How much of all pairs each kind of timestamp decides.

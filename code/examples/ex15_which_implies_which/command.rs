@@ -184,11 +184,12 @@ fn allowing(execution: &Execution) -> Vec<&'static str> {
     if deliveries.count() < run.len() * execution.senders.len() {
         return vec!["BestEffortBroadcast"];
     }
+    let [fifo, causal, total] = answer::orders(&run, execution.senders.len());
     let orders = [
-        ("FifoBroadcast", answer::fifo(&run)),
-        ("CausalBroadcast", answer::causal(&run)),
-        ("TotalOrderBroadcast", answer::total(&run)),
-        ("FifoTotalOrderBroadcast", answer::fifo_total(&run)),
+        ("FifoBroadcast", fifo),
+        ("CausalBroadcast", causal),
+        ("TotalOrderBroadcast", total),
+        ("FifoTotalOrderBroadcast", fifo && total),
     ];
     let kept = orders.into_iter().filter(|(_, holds)| *holds).map(|(service, _)| service);
     ["BestEffortBroadcast", "ReliableBroadcast"].into_iter().chain(kept).collect()

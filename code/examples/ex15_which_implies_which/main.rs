@@ -1,4 +1,4 @@
-// Exercise 15: a search of all small runs for counterexamples to each implication.
+// Exercise 15: among all small runs, none is FIFO and totally ordered without being causal.
 
 use Step::{Broadcast, Deliver};
 use std::collections::BTreeSet;
@@ -12,82 +12,54 @@ pub(crate) enum Step {
     Deliver(usize),
 }
 
-/// The steps of each node, in order.
-type Run = Vec<Vec<Step>>;
-
-/// The name of an order, and the function that checks whether a run has it.
-type Order = (&'static str, fn(&Run) -> bool);
-
-/// Does the first order imply the second? Causal order includes FIFO order by definition,
-/// so that pair needs no search.
-const QUESTIONS: [(Order, Order); 4] =
-    [(FIFO_TOTAL, CAUSAL), (FIFO, CAUSAL), (CAUSAL, FIFO_TOTAL), (FIFO, TOTAL)];
-
-const FIFO: Order = ("FIFO", fifo);
-const CAUSAL: Order = ("causal", causal);
-const TOTAL: Order = ("totally ordered", total);
-const FIFO_TOTAL: Order = ("FIFO-total", fifo_total);
-
-/// Returns the number of messages that have been broadcast.
-fn sent(run: &Run) -> usize {
-    run.iter().flatten().filter(|step| matches!(step, Broadcast(_))).count()
+fn precedes(steps: &[Step], a: Step, b: Step) -> bool {
+    steps.iter().skip_while(|&&step| step != a).skip(1).any(|&step| step == b)
 }
 
-/// Whether all nodes deliver m1 before m2 if a node takes `first(m1)` before `then(m2)`.
-fn respects(run: &Run, first: fn(usize) -> Step, then: fn(usize) -> Step) -> bool {
-    let precedes = |steps: &[Step], a, b| steps.iter().skip_while(|&&s| s != a).any(|&s| s == b);
-    let mut pairs = (0..sent(run)).flat_map(|m1| (0..sent(run)).map(move |m2| (m1, m2)));
-    pairs.all(|(m1, m2)| {
-        let applies = m1 != m2 && run.iter().any(|steps| precedes(steps, first(m1), then(m2)));
-        !applies || run.iter().all(|steps| precedes(steps, Deliver(m1), Deliver(m2)))
-    })
-}
-
-pub(crate) fn fifo(run: &Run) -> bool {
-    respects(run, Broadcast, Broadcast)
-}
-
-/// Checks rules 1 and 2. Rule 3 follows, because every node delivers every message.
-pub(crate) fn causal(run: &Run) -> bool {
-    fifo(run) && respects(run, Deliver, Broadcast)
-}
-
-pub(crate) fn total(run: &Run) -> bool {
-    respects(run, Deliver, Deliver)
-}
-
-pub(crate) fn fifo_total(run: &Run) -> bool {
-    fifo(run) && total(run)
-}
-
-/// Returns every way to extend a run by one step.
-fn successors(run: &Run) -> Vec<Run> {
-    let sent = sent(run);
-    let mut longer = Vec::new();
-    for (node, steps) in run.iter().enumerate() {
-        let deliveries = (0..sent).map(Deliver).filter(|step| !steps.contains(step));
-        for step in deliveries.chain((sent < MESSAGES).then_some(Broadcast(sent))) {
-            let mut next = run.clone();
-            next[node].push(step);
-            longer.push(next);
+/// Returns whether a run, which lists each node's steps, is FIFO, causal and totally ordered.
+pub(crate) fn orders(run: &[Vec<Step>], messages: usize) -> [bool; 3] {
+    let (mut fifo, mut causal, mut total) = (true, true, true);
+    let at_some_node = |a, b| run.iter().any(|steps| precedes(steps, a, b));
+    for (m1, m2) in (0..messages).flat_map(|m1| (0..messages).map(move |m2| (m1, m2))) {
+        // Some node delivers m2 before m1. Which orders forbid that?
+        if at_some_node(Deliver(m2), Deliver(m1)) {
+            let rule_1 = at_some_node(Broadcast(m1), Broadcast(m2));
+            let rule_2 = at_some_node(Deliver(m1), Broadcast(m2));
+            fifo &= !rule_1;
+            // Rule 3 follows, because every node delivers every message.
+            causal &= !rule_1 && !rule_2;
+            total &= !at_some_node(Deliver(m1), Deliver(m2));
         }
     }
-    longer
+    [fifo, causal, total]
+}
+
+/// Returns every run in which each message is broadcast once, and delivered by every node.
+fn all_runs() -> BTreeSet<Vec<Vec<Step>>> {
+    let mut runs = BTreeSet::from([vec![Vec::new(); NODES]]);
+    for _ in 0..MESSAGES * (1 + NODES) {
+        for run in std::mem::take(&mut runs) {
+            let sent = run.iter().flatten().filter(|step| matches!(step, Broadcast(_))).count();
+            let steps = (0..sent).map(Deliver).chain((sent < MESSAGES).then_some(Broadcast(sent)));
+            for step in steps {
+                for node in (0..NODES).filter(|&node| !run[node].contains(&step)) {
+                    let mut longer = run.clone();
+                    longer[node].push(step);
+                    runs.insert(longer);
+                }
+            }
+        }
+    }
+    runs
 }
 
 fn main() {
-    // In a complete run, each message is broadcast once and delivered by every node.
-    let mut runs = BTreeSet::from([vec![Vec::new(); NODES]]);
-    for _ in 0..MESSAGES * (1 + NODES) {
-        runs = runs.iter().flat_map(successors).collect();
+    let runs: Vec<_> = all_runs().iter().map(|run| orders(run, MESSAGES)).collect();
+    println!("FIFO   total  causal  runs");
+    for [fifo, total] in [[false, false], [false, true], [true, false], [true, true]] {
+        for causal in [false, true] {
+            let count = runs.iter().filter(|&&run| run == [fifo, causal, total]).count();
+            println!("{fifo:5}  {total:5}  {causal:6}  {count:4}");
+        }
     }
-
-    println!("Of {} runs with {NODES} nodes and {MESSAGES} messages,", runs.len());
-    for ((first, has_first), (second, has_second)) in QUESTIONS {
-        let count = runs.iter().filter(|run| has_first(run) && !has_second(run)).count();
-        println!("{count:5} are {first} but not {second}");
-    }
-
-    let mut ordered = runs.iter().filter(|run| fifo_total(run));
-    assert!(ordered.all(causal), "FIFO-total order should imply causal order");
 }

@@ -11,37 +11,39 @@ use distsys::sim::{Network, Node, World};
 
 type Msg = &'static str;
 
-/// The nodes broadcast all these messages at the same time.
-const MESSAGES: [(NodeId, Msg); 5] = [(A, "a1"), (A, "a2"), (B, "b1"), (B, "b2"), (C, "c1")];
-/// The seed decides which packets the network loses, duplicates and delays.
-const SEED: u64 = 1;
+/// A and B broadcast all these messages at the same time. C has nothing to broadcast.
+const MESSAGES: [(NodeId, Msg); 4] = [(A, "a1"), (A, "a2"), (B, "b1"), (B, "b2")];
 
-/// Prints and returns the order in which each node delivers the messages.
-fn orders<N: Node>(title: &str, node: N) -> [Vec<Msg>; 3]
+/// Returns the order in which A, B and C deliver the messages on a lossy network.
+fn orders<N: Node>(node: N) -> [Vec<Msg>; 3]
 where
     N::Implements: Service<Request = Broadcast<Msg>, Indication = Deliver<Msg>>,
 {
-    let mut world = World::new(SEED, vec![node; 3]).with_network(Network::fair_loss());
+    let mut world = World::new(1, vec![node; 3]).with_network(Network::fair_loss());
     for (sender, msg) in MESSAGES {
         world.request(sender, Broadcast { msg });
     }
     world.run().expect("the run ends");
+    [A, B, C].map(|node| world.trace().indications(node).iter().map(|d| d.msg).collect())
+}
 
-    println!("{title}:");
-    [A, B, C].map(|node| {
-        let order: Vec<_> = world.trace().indications(node).iter().map(|it| it.msg).collect();
-        println!("  {node} delivers {}", order.join(" "));
-        order
-    })
+/// Runs FIFO broadcast alone, and with Lamport timestamps without and with acknowledgements.
+fn runs() -> [(&'static str, [Vec<Msg>; 3]); 3] {
+    let alone = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
+    let fifo = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
+    let lamport = LamportOrder::new(3);
+    [
+        ("FIFO broadcast alone", orders(alone)),
+        ("timestamps", orders(lamport.clone().without_acknowledgements().over(fifo.clone()))),
+        ("timestamps and acks", orders(lamport.over(fifo))),
+    ]
 }
 
 fn main() {
-    let fifo = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
-    orders("With FIFO broadcast alone", fifo);
-
-    let fifo = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
-    let [a, b, c] = orders("With Lamport timestamps on top", LamportOrder::new(3).over(fifo));
-
-    assert_eq!(a.len(), MESSAGES.len(), "every message should be delivered");
-    assert!(a == b && b == c, "all nodes should deliver in the same order");
+    println!("{:20}  A delivers   B delivers   C delivers", "");
+    for (name, orders) in runs() {
+        let [a, b, c] =
+            orders.map(|order| if order.is_empty() { "nothing".into() } else { order.join(" ") });
+        println!("{name:20}  {a:11}  {b:11}  {c}");
+    }
 }

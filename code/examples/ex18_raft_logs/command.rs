@@ -57,6 +57,9 @@ fn options() -> Result<Option<PathBuf>, lexopt::Error> {
 
 fn exercise() -> Result<(), String> {
     let file = options().map_err(|error| error.to_string())?;
+    println!("(a) A run of Raft ends with these logs:");
+    print_logs(&puzzle::past()?);
+    println!();
     answer::main();
     println!();
     let longest = print_lengths()?;

@@ -1,42 +1,60 @@
-// Exercise 19: before a get returns a value, ABD writes it back to a majority.
-// The algorithm is in code/src/algorithms/quorum/abd.rs.
+// Exercise 19: before a read returns a value, ABD writes it back to a majority.
+// A call of `on_set` or a look at a replica stands for a request and its reply.
 
-use distsys::layer::MILLIS;
-use distsys::layer::names::{A, B, C};
-use distsys::quorum::abd::Abd;
-use distsys::service::{Invoke, OpId, RegisterOp, RegisterResult};
-use distsys::sim::{Fate, Fault, Network, PacketId, Script, What, World};
+const A: usize = 0;
+const B: usize = 1;
+const C: usize = 2;
 
-fn main() {
-    // A's set reaches only its own replica, because its packets to B and C are lost.
-    let lost = [B, C].map(|to| (PacketId { from: A, to, ordinal: 1, copy: 0 }, Fate::Lost));
-    let script = Script { fates: lost.into(), ..Script::default() };
-    let node = Abd::new([A, B, C], 500 * MILLIS).holding('x', "old");
-    let mut world = World::new(0, vec![node; 3]).with_network(Network::calm()).with_script(script);
+type Value = Option<&'static str>;
 
-    let invoke = |client, call| Invoke { op: OpId { client, number: 0 }, call };
-    world.request(A, invoke(0, RegisterOp::Set('x', "new")));
-    world.request_at(50 * MILLIS, B, invoke(1, RegisterOp::Get('x')));
-    // After A's crash, C can get the new value only if B has written it back.
-    world.fault_at(150 * MILLIS, Fault::Crash(A));
-    world.request_at(200 * MILLIS, C, invoke(2, RegisterOp::Get('x')));
-    world.run().expect("the run ends");
+#[derive(Clone, Copy, Default)]
+struct Replica {
+    t: u64,
+    v: Value,
+}
 
-    let mut values = Vec::new();
-    for record in world.trace().records {
-        let (ms, node) = (record.at / MILLIS, record.node);
-        match record.what {
-            What::Request { request, .. } => println!("{ms:3} ms  {node} calls {:?}", request.call),
-            What::Crash { .. } => println!("{ms:3} ms  {node} crashes"),
-            What::Deliver { indication } => {
-                if let RegisterResult::Got(Some(value)) = indication.result {
-                    println!("{ms:3} ms  {node} gets {value:?}");
-                    values.push(value);
-                }
-            }
-            _ => {}
+impl Replica {
+    fn on_set(&mut self, t: u64, v: Value) {
+        if t > self.t {
+            *self = Replica { t, v };
         }
     }
+}
 
-    assert_ne!(values, ["new", "old"], "a later get should never return an older value");
+/// Writes to the replicas that the requests reach. It finishes once they are a majority.
+fn write(counter: &mut u64, replicas: &mut [Replica], reached: &[usize], v: Value) {
+    *counter += 1;
+    for &replica in reached {
+        replicas[replica].on_set(*counter, v);
+    }
+}
+
+/// Reads from the majority that replies first.
+fn read(replicas: &mut [Replica], majority: [usize; 2], writes_back: bool) -> Value {
+    let replies = majority.map(|replica| replicas[replica]);
+    let Replica { t, v } = replies.into_iter().max_by_key(|reply| reply.t)?;
+    for replica in majority {
+        if writes_back && replicas[replica].t != t {
+            replicas[replica].on_set(t, v);
+        }
+    }
+    v
+}
+
+/// Returns the results of two reads, one after the other, during an unfinished write.
+fn story(writes_back: bool) -> [Value; 2] {
+    let (mut counter, mut replicas) = (0, [Replica::default(); 3]);
+    write(&mut counter, &mut replicas, &[A, B, C], Some("old"));
+    write(&mut counter, &mut replicas, &[A], Some("new"));
+    let first = read(&mut replicas, [A, B], writes_back);
+    // A crashes, so the next read hears from the other two.
+    let second = read(&mut replicas, [B, C], writes_back);
+    [first, second]
+}
+
+fn main() {
+    for (title, writes_back) in [("Without the write-back", false), ("With the write-back", true)] {
+        let [first, second] = story(writes_back).map(|v| v.unwrap_or("none"));
+        println!("{title}, the first read returns {first}, and the second {second}.");
+    }
 }

@@ -1,19 +1,13 @@
 //! The command `cargo book exercise 21`: the map CRDT by operations converges.
-//! The answer that the page shows is `main.rs`.
 //!
 //! The proof is on the page. Here it is tried: all small histories, each with its messages delivered in every order, to the
 //! very type that the page shows; and to two mutants of it, for which it is not true.
 
-#[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "main.rs"]
-mod answer;
-
-use answer::{effects, permutations};
 use distsys::crdt::OperationMap;
 use distsys::layer::*;
 use distsys::service::{Broadcast, Deliver, Holds, MapRequest, ReliableBroadcast, SharedMap};
 use notebook::full;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::process::ExitCode;
 use zoo::broken::{map_last_to_arrive_wins, map_ties_by_arrival};
 
@@ -220,4 +214,24 @@ fn print_case(history: &[String; 3], outcomes: &[Outcome; 2]) {
         let held: Vec<_> = finally.iter().map(held).collect();
         println!("          {}: {}", order.join(", "), held.join(", "));
     }
+}
+
+/// Runs a handler at the node `me`, and returns its effects.
+fn effects<L: Layer>(me: NodeId, handler: impl FnOnce(&mut Context<L>)) -> VecDeque<Effect<L>> {
+    let mut env = Env::new(me, Reading::default(), Choices::default());
+    let mut effects = VecDeque::new();
+    handler(&mut Context::new(&mut env, &mut effects));
+    effects
+}
+
+/// Returns all orders of `0..n`.
+fn permutations(n: usize) -> Vec<Vec<usize>> {
+    if n == 0 {
+        return vec![Vec::new()];
+    }
+    let mut all = Vec::new();
+    for order in permutations(n - 1) {
+        all.extend((0..n).map(|i| [&order[..i], &[n - 1], &order[i..]].concat()));
+    }
+    all
 }

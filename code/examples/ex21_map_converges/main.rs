@@ -1,83 +1,45 @@
 // Exercise 21: the map CRDT reaches the same state in every order of delivery.
 
-use distsys::crdt::operation_map::{OperationMap, Set};
-use distsys::layer::names::{A, B, C, D};
-use distsys::layer::{Choices, Context, Effect, Env, Layer, NodeId, Reading};
-use distsys::service::{Broadcast, Deliver, Holds, MapRequest};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
-// Each replica makes its writes before it hears from the other replicas.
-const REPLICAS: [NodeId; 3] = [A, B, C];
-const WRITES: [&[(char, u32)]; 3] = [&[('x', 1), ('y', 2)], &[('x', 3), ('y', 4)], &[('x', 5)]];
+/// A time and a node's name. Rust compares pairs by their first element, and then the second.
+type Timestamp = (u64, char);
+/// The update `Set(t, k, v)`.
+type Set = (Timestamp, char, u32);
+type Values = BTreeMap<char, (Timestamp, u32)>;
 
-type Update = Deliver<Set<char, u32>>;
+const UPDATES: [Set; 5] = [
+    ((1, 'A'), 'x', 1),
+    ((2, 'A'), 'y', 2),
+    ((1, 'B'), 'x', 3),
+    ((2, 'B'), 'y', 4),
+    ((1, 'C'), 'x', 5),
+];
+
+/// Stores an update, unless the key already has one with a greater timestamp.
+fn deliver(values: &mut Values, (t, k, v): Set) {
+    if values.get(&k).is_none_or(|&(previous, _)| previous < t) {
+        values.insert(k, (t, v));
+    }
+}
+
+/// Delivers the updates in every order, and counts the orders that lead to each state.
+fn explore(values: Values, updates: &[Set], states: &mut BTreeMap<Values, u32>) {
+    for (i, &update) in updates.iter().enumerate() {
+        let mut next = values.clone();
+        deliver(&mut next, update);
+        explore(next, &[&updates[..i], &updates[i + 1..]].concat(), states);
+    }
+    if updates.is_empty() {
+        *states.entry(values).or_default() += 1;
+    }
+}
 
 fn main() {
-    let updates = updates();
-    let mut outcomes = BTreeMap::new();
-    for order in permutations(updates.len()) {
-        let state = state_after(order.iter().map(|&i| updates[i].clone()));
-        *outcomes.entry(state).or_insert(0) += 1;
+    let mut states = BTreeMap::new();
+    explore(Values::new(), &UPDATES, &mut states);
+    for (values, orders) in states {
+        let values: Vec<_> = values.iter().map(|(k, (_, v))| format!("{k} = {v}")).collect();
+        println!("{orders} orders of the {} updates lead to {}", UPDATES.len(), values.join(", "));
     }
-    for (state, orders) in &outcomes {
-        println!("{orders} orders of the {} updates lead to {state}", updates.len());
-    }
-
-    let has_unique_names = (1..REPLICAS.len()).all(|i| !REPLICAS[..i].contains(&REPLICAS[i]));
-    if has_unique_names {
-        assert_eq!(outcomes.len(), 1, "with unique timestamps, the order should not matter");
-    }
-}
-
-/// Makes the writes, and returns the updates that the replicas broadcast.
-fn updates() -> Vec<Update> {
-    let mut updates = Vec::new();
-    for (from, writes) in REPLICAS.into_iter().zip(WRITES) {
-        let mut map = OperationMap::new();
-        for &(key, value) in writes {
-            for effect in effects(from, |ctx| map.on_request(MapRequest::Set { key, value }, ctx)) {
-                if let Effect::Request(Broadcast { msg }) = effect {
-                    updates.push(Deliver { from, msg });
-                }
-            }
-        }
-    }
-    updates
-}
-
-/// Delivers the updates to a new replica, D, and returns its final values.
-fn state_after(updates: impl Iterator<Item = Update>) -> String {
-    let (mut map, mut state) = (OperationMap::new(), BTreeMap::new());
-    for update in updates {
-        // After each delivery, the map reports the key's current value.
-        for effect in effects(D, |ctx| map.on_receive(update, ctx)) {
-            if let Effect::Indicate(Holds { key, values }) = effect {
-                state.insert(key, format!("{key} = {}", values[0]));
-            }
-        }
-    }
-    state.into_values().collect::<Vec<_>>().join(", ")
-}
-
-/// Runs a handler at the node `me`, and returns its effects.
-pub(crate) fn effects<L: Layer>(
-    me: NodeId,
-    handler: impl FnOnce(&mut Context<L>),
-) -> VecDeque<Effect<L>> {
-    let mut env = Env::new(me, Reading::default(), Choices::default());
-    let mut effects = VecDeque::new();
-    handler(&mut Context::new(&mut env, &mut effects));
-    effects
-}
-
-/// Returns all orders of `0..n`.
-pub(crate) fn permutations(n: usize) -> Vec<Vec<usize>> {
-    if n == 0 {
-        return vec![Vec::new()];
-    }
-    let mut all = Vec::new();
-    for order in permutations(n - 1) {
-        all.extend((0..n).map(|i| [&order[..i], &[n - 1], &order[i..]].concat()));
-    }
-    all
 }

@@ -2,33 +2,50 @@
 // The algorithm is in code/src/algorithms/crdt/multi_value_map.rs.
 
 use distsys::broadcast::{Causal, Eager};
+use distsys::crdt::OperationMap;
 use distsys::crdt::multi_value_map::MultiValueMap;
 use distsys::layer::names::{A, B, C};
 use distsys::layer::{Layer, NodeId};
 use distsys::link::Retransmit;
-use distsys::service::MapRequest;
-use distsys::sim::{Network, World};
+use distsys::service::{MapRequest, SharedMap};
+use distsys::sim::{Network, Node, World};
 
-/// The writes of a round are concurrent, and reach every node before the next round.
-const ROUNDS: [&[(NodeId, &str)]; 2] = [&[(A, "tea"), (B, "coffee")], &[(C, "water")]];
+type Title = &'static str;
 
-fn main() {
-    let broadcast = Causal::new(3).over(Eager::new(3).over(Retransmit::new(3)));
-    let node = MultiValueMap::new().over(broadcast);
+/// The writes of one round, which reach the other nodes only at the end of that round.
+type Round = &'static [(NodeId, Title)];
+
+const STORIES: [(&str, &[Round]); 3] = [
+    ("Sale and Party are concurrent", &[&[(A, "Sale"), (B, "Party")]]),
+    ("Fair has seen both", &[&[(A, "Sale"), (B, "Party")], &[(A, "Fair")]]),
+    ("Fair has seen only one", &[&[(A, "Sale"), (B, "Party"), (A, "Fair")]]),
+];
+
+/// Plays a story on a lossy network, and returns the titles that all nodes hold in the end.
+fn titles(node: impl Node<Implements = SharedMap<u8, Title>>, story: &[Round]) -> Vec<Title> {
     let mut world = World::new(1, vec![node; 3]).with_network(Network::fair_loss());
-
-    for writes in ROUNDS {
-        for &(writer, value) in writes {
-            println!("{writer} sets x to {value}");
-            world.request(writer, MapRequest::Set { key: 'x', value });
+    for &round in story {
+        for &(writer, value) in round {
+            world.request(writer, MapRequest::Set { key: 0, value });
         }
         world.run().expect("the run ends");
+    }
+    // After each update, the map reports the key's current values.
+    let [a, b, c] =
+        [A, B, C].map(|node| world.trace().indications(node).pop().map(|holds| holds.values));
+    assert!(a == b && b == c, "the nodes should converge");
+    a.unwrap_or_default()
+}
 
-        for node in [A, B, C] {
-            // After each update, the map reports the key's current values.
-            let values = world.trace().indications(node).pop().expect("x was set").values;
-            println!("  {node} holds {}", values.join(" and "));
-            assert_eq!(values.len(), writes.len(), "only this round's values should remain");
-        }
+fn multi_value_map() -> impl Node<Implements = SharedMap<u8, Title>> {
+    MultiValueMap::new().over(Causal::new(3).over(Eager::new(3).over(Retransmit::new(3))))
+}
+
+fn main() {
+    println!("{:29}  the lecture's map  the multi-value map", "");
+    for (name, story) in STORIES {
+        let last = titles(OperationMap::new().over(Eager::new(3).over(Retransmit::new(3))), story);
+        let all = titles(multi_value_map(), story);
+        println!("{name:29}  {:17}  {}", last.concat(), all.join(" and "));
     }
 }

@@ -85,11 +85,13 @@ fn files_of(project: &Project, original: &Path, source: (&str, String)) -> Resul
     let mut dependencies = String::new();
     if let Some(library) = manifest.get("dependencies").and_then(|it| it.get("distsys")) {
         let mut library: InlineTable = library.as_inline_table().cloned().unwrap_or_default();
+        // The copy gets the whole library, so that its owner can also search and draw.
+        library.remove("package");
         library.remove("path");
         library.insert(source.0, source.1.into());
         // An owner's modules in the library may use any topic.
-        if !front::owner::modules_in_library(project).is_empty() {
-            library.remove("default-features");
+        if front::owner::modules_in_library(project).is_empty() {
+            library.insert("default-features", false.into());
         }
         library.fmt();
         dependencies += &format!("distsys = {}\n", library.to_string().trim());
@@ -103,20 +105,22 @@ fn files_of(project: &Project, original: &Path, source: (&str, String)) -> Resul
          # Debug information would make the first build slower.\n[profile.dev.package.\"*\"]\ndebug = false\n\n\
          # This project is no member of a workspace around it.\n[workspace]\n"
     );
-    // Only the title and the question, because the links of the other paragraphs would lead nowhere.
+    // Only the title, the question and the answer, because the other paragraphs' links would lead nowhere.
     let readme = read(&original.join("README.md"))?;
-    let question: String = readme.split_inclusive("\n\n").take(2).collect();
+    let summary: String = readme.split_inclusive("\n\n").take(3).collect();
+    let advice =
+        "Type `cargo run` to run the program in `src/main.rs`, and `cargo test` to check it.\n";
     files.extend([
         ("Cargo.toml".into(), manifest),
         // The versions with which the notebook was tested.
         ("Cargo.lock".into(), read(&project.code().join("Cargo.lock"))?),
         (".gitignore".into(), "/target\n".into()),
-        ("README.md".into(), question + "Type `cargo run` to run the answer in `src/main.rs`.\n"),
+        ("README.md".into(), summary + advice),
     ]);
     Ok(files)
 }
 
-/// Returns the answer's program, and these files of `code/src/algorithms` as its modules, so that they can be changed.
+/// Returns the answer's program, its tests, and these files of `code/src/algorithms` as its modules, so that they can be changed.
 fn sources(project: &Project, original: &Path, algorithm: &[&str]) -> Result<Files> {
     let mut main = read(&original.join("main.rs"))?;
     let (mut files, mut modules) = (Files::new(), Vec::new());
@@ -135,7 +139,8 @@ fn sources(project: &Project, original: &Path, algorithm: &[&str]) -> Result<Fil
         main = main.replacen("\nuse ", &declaration, 1);
         main = main.replace(&format!("code/src/algorithms/{file}"), &format!("{module}.rs"));
     }
-    files.push(("src/main.rs".into(), main));
+    files.push(("src/main.rs".into(), main + "\n#[cfg(test)]\nmod tests;\n"));
+    files.push(("src/tests.rs".into(), read(&original.join("tests.rs"))?));
     for (_, text) in &mut files {
         for (topic, module) in &modules {
             *text = text

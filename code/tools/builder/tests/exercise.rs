@@ -31,6 +31,7 @@ fn a_copy_compiles_without_a_warning() {
     assert!(output.status.success() && !said(&output).contains("warning"), "{}", said(&output));
     let read = |name| fs::read_to_string(folder.path().join(name)).unwrap();
     assert!(read("src/main.rs").contains("mod fifo;") && read("src/fifo.rs").contains("while let"));
+    assert!(read("src/main.rs").contains("mod tests;") && read("src/tests.rs").contains("#[test]"));
 }
 
 #[test]
@@ -59,6 +60,8 @@ fn a_copy_runs_its_own_file_of_the_algorithm() {
     fs::write(&file, fs::read_to_string(&file).unwrap().replace("while let", "if let")).unwrap();
     let output = cargo("run", folder.path());
     assert!(said(&output).contains("B should deliver the words"), "{}", said(&output));
+    let tested = cargo("test", folder.path());
+    assert!(String::from_utf8_lossy(&tested.stdout).contains("1 passed; 1 failed"), "{tested:?}");
 }
 
 #[test]
