@@ -84,7 +84,7 @@ fn a_folder_compiles_no_judge_and_a_simulator_only_if_it_runs_one() {
     let packages = |name| text(&cargo_in(name, &["tree", "--edges", "normal", "--prefix", "none"]));
     let has =
         |packages: &str, name| packages.lines().any(|line| line.split(' ').next() == Some(name));
-    let (link, clock) = (packages("ex04_fifo_link"), packages("ex07_ntp_error"));
+    let (link, clock) = (packages("ex04_fifo_link"), packages("ex11_lamport_order"));
     assert!(has(&link, "simulator") && has(&clock, "algorithms") && !has(&clock, "simulator"));
     for judge in ["figures", "properties", "scenarios", "search"] {
         assert!(!has(&link, judge), "{judge}");

@@ -14,7 +14,9 @@ fn without_it_two_messages_are_lost_and_a_reused_number_swaps_the_others() {
 
 #[test]
 fn a_resent_message_is_confirmed_but_neither_delivered_nor_kept() {
-    let (mut receiver, mut delivered) = (Receiver::new(), Vec::new());
-    let confirmed = [(1, "alfa"); 2].map(|packet| receiver.receive(packet, &mut delivered));
-    assert_eq!((confirmed, delivered, receiver.buffer.len()), ([1, 1], vec!["alfa"], 0));
+    let (mut a, mut b, mut delivered) = (Sender::default(), new_receiver(), Vec::new());
+    // The first confirmation does not reach A.
+    arrive(store(&mut a, "alfa"), &mut Sender::default(), &mut b, &mut delivered);
+    resend(&mut a, &mut b, &mut delivered);
+    assert_eq!((delivered, a.unconfirmed.len(), b.buffer.len()), (vec!["alfa"], 0, 0));
 }

@@ -1,13 +1,8 @@
 //! The command `cargo book exercise 6`: errors that a smeared leap second causes.
-//! The answer that the page shows is `main.rs`.
 //!
 //! Four clocks go through the same leap second: one jumps, one stands still, one is smeared linearly and one along a
 //! cosine, both from noon to noon. Each clock is right before and after. In between, they are wrong by up to a second,
 //! and by different amounts.
-
-#[expect(dead_code, reason = "the answer has its own `main`")]
-#[path = "main.rs"]
-mod answer;
 
 use distsys::clock::smear::{HOUR, Leap};
 use distsys::node::{MILLIS, SECONDS};
@@ -146,7 +141,7 @@ fn message(latency: i64, at: i64) {
     println!("receive time minus send time, each read from the local clock, in ms\n");
     println!("{:>34} {}", "sender (below), receiver", names(10));
     for (name, sender) in CLOCKS {
-        let measured = |receiver: Leap| answer::measured(sender, receiver, at, latency);
+        let measured = |receiver: Leap| measured_latency(sender, receiver, at, latency);
         println!("{name:>34} {}", columns(10, measured, 1));
     }
 }
@@ -161,7 +156,7 @@ fn trouble(latency: i64) -> i64 {
     for (name, sender) in CLOCKS {
         let hours = |receiver: Leap| {
             let sent = (-13 * 3_600..13 * 3_600).map(|second| second * SECOND);
-            let early = |&at: &i64| answer::measured(sender, receiver, at, latency) < 0;
+            let early = |&at: &i64| measured_latency(sender, receiver, at, latency) < 0;
             // A millionth of an hour for a nanosecond, so that it prints as milliseconds do.
             let hours = sent.filter(early).count() as i64 * MS / 3_600;
             longest.set(longest.get().max(hours));
@@ -205,4 +200,9 @@ fn ms(span: i64, digits: usize) -> String {
     let one = 10_u64.pow(digits as u32);
     let sign = if span < 0 && rounded > 0 { "-" } else { "" };
     format!("{sign}{}.{:0digits$}", rounded / one, rounded % one)
+}
+
+/// Returns the latency of a message according to its two timestamps.
+fn measured_latency(sender: Leap, receiver: Leap, sent: i64, latency: i64) -> i64 {
+    receiver.shows(sent + latency) - sender.shows(sent)
 }

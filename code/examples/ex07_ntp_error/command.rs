@@ -12,7 +12,7 @@ use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;
 
 /// How far the client's clock really is behind the server's.
-const BEHIND: Time = answer::SKEW * MILLIS;
+const BEHIND: Time = 40 * MILLIS;
 
 const HELP: &str = "\
 Exercise 7: how wrong the NTP estimate can be, for a given delay.
@@ -72,8 +72,7 @@ fn print(delay: Time, splits: u64) {
     for step in 0..=splits {
         let there = delay * step / splits;
         // The error does not depend on the skew, so it has the unit of the latencies: here, nanoseconds.
-        let exchange = answer::exchange(there, delay - there);
-        let error = exchange.skew() - answer::SKEW as i64;
+        let error = answer::error(there as i64, (delay - there) as i64);
         worst = worst.max(error.unsigned_abs());
         let columns = [there as i64, (delay - there) as i64, delay as i64, BEHIND as i64 + error];
         let columns = columns.map(|column| format!("{:>8}", ms(column))).join(" ");

@@ -1,36 +1,36 @@
 // Exercise 7: the error of the NTP estimate, as the delay shifts between the messages.
 
-use distsys::clock::Exchange;
-
 /// δ, the total latency of the request and the response. All times are in ms.
-const DELAY: u64 = 10;
-/// The least time that a message can take.
-const MIN_LATENCY: u64 = 0;
+const DELAY: i64 = 10;
+/// m, the least time that a message can take.
+const MIN_LATENCY: i64 = 0;
 /// How far the client's clock really is behind the server's.
-pub(crate) const SKEW: u64 = 40;
+const SKEW: i64 = 40;
 /// The time that the server needs to respond.
-const PROCESSING: u64 = 3;
+const PROCESSING: i64 = 3;
 
-/// Returns the four timestamps of an exchange with these latencies.
-pub(crate) fn exchange(request: u64, response: u64) -> Exchange {
+/// Returns the error of the estimate θ, if the request takes time x and the response time y.
+pub(crate) fn error(x: i64, y: i64) -> i64 {
     let t1 = 1_000;
-    let t2 = t1 + request + SKEW;
+    let t2 = t1 + x + SKEW;
     let t3 = t2 + PROCESSING;
-    let t4 = t3 + response - SKEW;
-    Exchange { t1, t2, t3, t4 }
+    let t4 = t3 + y - SKEW;
+
+    // The client knows only these four timestamps.
+    let delta = (t4 - t1) - (t3 - t2);
+    let theta = t3 + delta / 2 - t4;
+    theta - SKEW
 }
 
 fn main() {
-    println!("request  response  estimate  error");
+    println!("request x  response y  error");
     let mut worst = 0;
-    for request in MIN_LATENCY..=DELAY - MIN_LATENCY {
-        let response = DELAY - request;
-        let estimate = exchange(request, response).skew();
-        let error = estimate - SKEW as i64;
-        println!("{request:7}  {response:8}  {estimate:8}  {error:5}");
-        worst = worst.max(error.unsigned_abs());
+    for x in MIN_LATENCY..=DELAY - MIN_LATENCY {
+        let y = DELAY - x;
+        println!("{x:9}  {y:10}  {:5}", error(x, y));
+        worst = worst.max(error(x, y).abs());
     }
     println!("With a delay of {DELAY} ms, the maximum error is {worst} ms.");
 
-    assert_eq!(worst, DELAY.div_ceil(2) - MIN_LATENCY, "the maximum error should be δ/2 − m");
+    assert_eq!(worst, (DELAY + 1) / 2 - MIN_LATENCY, "the maximum error should be δ/2 − m");
 }

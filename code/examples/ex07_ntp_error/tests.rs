@@ -2,10 +2,6 @@
 
 use super::*;
 
-fn error(request: u64, response: u64) -> i64 {
-    exchange(request, response).skew() - SKEW as i64
-}
-
 #[test]
 fn the_error_is_half_the_difference_between_the_latencies() {
     assert_eq!([error(10, 0), error(6, 4), error(5, 5), error(0, 10)], [5, 1, 0, -5]);

@@ -19,11 +19,14 @@ fn happens_before(events: &[Event]) -> BTreeSet<(usize, usize)> {
         // Rule 2: the sending of the message that b receives.
         before.extend(sent_by.map(|a| (a, b)));
     }
-    // Rule 3: a → c and c → b give a → b. One pass over the middle events is enough.
-    for c in 0..events.len() {
-        for (a, _) in before.clone().into_iter().filter(|&(_, end)| end == c) {
-            let later: Vec<_> = (0..events.len()).filter(|&b| before.contains(&(c, b))).collect();
-            before.extend(later.into_iter().map(|b| (a, b)));
+    // Rule 3: a → b and b → c give a → c. Each round closes all chains that pass through b.
+    for b in 0..events.len() {
+        for a in 0..events.len() {
+            for c in 0..events.len() {
+                if before.contains(&(a, b)) && before.contains(&(b, c)) {
+                    before.insert((a, c));
+                }
+            }
         }
     }
     before

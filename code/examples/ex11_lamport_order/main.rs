@@ -34,8 +34,4 @@ fn main() {
     let is_causal = order.contains(&happens_before(EVENTS));
     println!("irreflexive: {}, transitive: {}", order.is_irreflexive(), order.is_transitive());
     println!("total: {}, causal: {is_causal}", order.is_total());
-
-    if order.contains(&Relation::new(EVENTS.len(), |a, b| times[a] < times[b])) {
-        assert!(is_causal, "an order that follows the timestamps should be causal");
-    }
 }

@@ -37,7 +37,7 @@ impl Clocks {
 fn tasks() -> [(&'static str, Clocks); 3] {
     [
         ("(a, b) Have 5 s passed, while NTP stepped back?", A.wait(5).ntp_step(-8)),
-        ("(c, e) Is B's write, 4 s after A's, the later one?", B.wait(4).receive(A)),
+        ("(c, e) B got A's value, and wrote. Is that later?", B.wait(4).receive(A)),
         ("(d) Has a day passed, with a reboot?", A.wait(86_000).reboot().wait(400)),
     ]
 }

@@ -40,7 +40,11 @@ fn all_runs() -> BTreeSet<Vec<Vec<Step>>> {
     for _ in 0..MESSAGES * (1 + NODES) {
         for run in std::mem::take(&mut runs) {
             let sent = run.iter().flatten().filter(|step| matches!(step, Broadcast(_))).count();
-            let steps = (0..sent).map(Deliver).chain((sent < MESSAGES).then_some(Broadcast(sent)));
+            // Any node may deliver a message that has been sent, or broadcast the next one.
+            let mut steps: Vec<_> = (0..sent).map(Deliver).collect();
+            if sent < MESSAGES {
+                steps.push(Broadcast(sent));
+            }
             for step in steps {
                 for node in (0..NODES).filter(|&node| !run[node].contains(&step)) {
                     let mut longer = run.clone();

@@ -29,6 +29,7 @@ where
 
 /// Runs FIFO broadcast alone, and with Lamport timestamps without and with acknowledgements.
 fn runs() -> [(&'static str, [Vec<Msg>; 3]); 3] {
+    // These look alike, but carry different types of message.
     let alone = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
     let fifo = Fifo::new(3).over(Eager::new(3).over(Retransmit::new(3)));
     let lamport = LamportOrder::new(3);

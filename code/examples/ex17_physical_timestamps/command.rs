@@ -7,9 +7,8 @@
 #[path = "main.rs"]
 mod answer;
 
-use distsys::node::{NodeId, Time};
-use distsys::replication::LastWriterWins;
-use distsys::replication::timestamped::ByTimeOfDay;
+use answer::Clock;
+use distsys::node::Time;
 use distsys::sim::random::{Purpose, below, draws};
 use lexopt::{Arg, Parser, ValueExt};
 use std::process::ExitCode;
@@ -72,7 +71,8 @@ fn number(parser: &mut Parser, name: &str, least: u64, most: u64) -> Result<u64,
 }
 
 fn print(Options { writes, every, seed }: Options) {
-    let writer = |number| NodeId(below(&mut draws(seed, Purpose::Workload, number, 0), 2) as u32);
+    let writer =
+        |number| ['A', 'B'][below(&mut draws(seed, Purpose::Workload, number, 0), 2) as usize];
     let writers: Vec<_> = (0..writes).map(writer).collect();
     println!(
         "{writes} writes, one every {every} ms, all acknowledged. The table shows how many are lost:\n"
@@ -80,8 +80,8 @@ fn print(Options { writes, every, seed }: Options) {
     println!("clocks differ by   time of day   logical timestamps");
     let mut rows = Vec::new();
     for skew in [0, 2, 10, 20, 40, 100, 200, 1_000] {
-        let physical = answer::lost::<ByTimeOfDay<u64>>(&writers, every, skew);
-        let logical = answer::lost::<LastWriterWins<u64>>(&writers, every, skew);
+        let physical = answer::lost(Clock::Physical, &writers, every, skew);
+        let logical = answer::lost(Clock::Lamport, &writers, every, skew);
         println!("{skew:>13} ms {physical:>13} {logical:>20}");
         rows.push((skew, physical, logical));
     }

@@ -21,7 +21,7 @@ impl Replica {
     }
 }
 
-/// Writes to the replicas that the requests reach. It finishes once they are a majority.
+/// Starts a write, whose requests have reached these replicas so far.
 fn write(counter: &mut u64, replicas: &mut [Replica], reached: &[usize], v: Value) {
     *counter += 1;
     for &replica in reached {
@@ -32,7 +32,8 @@ fn write(counter: &mut u64, replicas: &mut [Replica], reached: &[usize], v: Valu
 /// Reads from the majority that replies first.
 fn read(replicas: &mut [Replica], majority: [usize; 2], writes_back: bool) -> Value {
     let replies = majority.map(|replica| replicas[replica]);
-    let Replica { t, v } = replies.into_iter().max_by_key(|reply| reply.t)?;
+    let Replica { t, v } = replies.into_iter().max_by_key(|reply| reply.t).unwrap_or_default();
+    // The write-back reaches this majority. The request to the third replica is still in flight.
     for replica in majority {
         if writes_back && replicas[replica].t != t {
             replicas[replica].on_set(t, v);

@@ -16,7 +16,7 @@ const UPDATES: [Set; 5] = [
     ((1, 'C'), 'x', 5),
 ];
 
-/// Stores an update, unless the key already has one with a greater timestamp.
+/// Stores an update if it is the first for its key, or has a greater timestamp.
 fn deliver(values: &mut Values, (t, k, v): Set) {
     if values.get(&k).is_none_or(|&(previous, _)| previous < t) {
         values.insert(k, (t, v));
