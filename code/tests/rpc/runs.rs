@@ -2,11 +2,13 @@
 
 use distsys::draw::Style;
 use distsys::draw::annotations::{Annotations, Events};
+use distsys::draw::label::{label_by, short_with};
 use distsys::layer::names::{A, B, C, D};
 use distsys::layer::{Layer, MILLIS, Time};
 use distsys::lectures::CourseRun;
 use distsys::rpc::{Procedure, Rpc, Stub, Typed};
 use distsys::service::{Call, OpId};
+use distsys::sim::printed::Printed;
 use distsys::sim::{Fault, Script, What, World};
 use tests::golden;
 
@@ -90,6 +92,21 @@ impl Procedure for Catalogue {
     fn execute(&mut self, (): &()) {}
 }
 
+/// Words the packets and calls as the picture does, for its version in words.
+fn in_the_shop(value: &Printed) -> Option<String> {
+    let words = match value.name() {
+        "Call" if value.field("to")?.text() == "A" => "call server 1",
+        "Call" => "call server 2",
+        "Request" => "request",
+        "Response" => "catalogue",
+        "Executed" => "finds the catalogue",
+        "Ok" => "the catalogue",
+        "Err" => "a timeout",
+        _ => return None,
+    };
+    Some(words.to_owned())
+}
+
 #[test]
 fn a_second_server_answers_when_the_first_has_crashed() {
     let node = Stub::<Catalogue, Typed>::new(Catalogue).over(Rpc::new().with_tries(1));
@@ -114,7 +131,8 @@ fn a_second_server_answers_when_the_first_has_crashed() {
         .label(&customer.timeouts(), "gives up")
         .wait(&customer.sends().nth(0), &customer.timeouts(), "silence");
     let names = ["server 1", "customer", "server 2"].map(String::from).to_vec();
-    let style = Style { names, quiet: |_| false, ..Style::default() };
+    let label = |text: &str| label_by(text, &|value| Some(short_with(value, &in_the_shop)));
+    let style = Style { names, label, quiet: |_| false, ..Style::default() };
     let caption = "Time flows downwards, and arrows are messages. When server 1 crashes, the \
                    customer notices only silence, but server 2 can answer instead.";
     golden::check_figure("rpc-partial-failure", caption, &trace, &style, &marks);

@@ -123,8 +123,6 @@ impl PrintFilter {
             ("hint", Kind::Hint),
         ];
         let kind = match kinds.into_iter().find(|(class, _)| details.has_class(class)) {
-            // The output of a program is too long and too wide for a sheet.
-            Some(_) if details.has_class("output") => return vec![in_the_notebook(summary)],
             Some((_, kind)) => kind,
             // The legend is printed in full, because the reader of a single chapter needs all signs.
             None if explains_signs(&details.children) => return self.apply(details.children),
@@ -141,7 +139,7 @@ impl PrintFilter {
         }
         let name = text_of(&summary);
         let mut title = self.heading.clone();
-        // An exercise may have a second part to unfold, such as the output of its program.
+        // An exercise may have a second part to unfold, such as an extended solution.
         if !["Hint", "Solution", "Answer"].contains(&name.as_str()) {
             title.push(text(&format!(": {name}")));
         }
@@ -361,12 +359,11 @@ mod tests {
              <details><summary>In words</summary>5 ms</details></figure>\
              <div class=\"why\"><pre>code</pre><ul><li style=\"--line: 3\">?</li></ul></div>\
              <pre><span class=\"boring\">use x;</span>f()</pre><script>run()</script><div class=\"screen\"><p>Click.</p></div>\
-             <details><summary>More</summary>much</details>\
-             <details class=\"solution output\"><summary>Output</summary>7</details>",
+             <details><summary>More</summary>much</details>",
         );
         let expected = "<figure class=\"run\"><svg><title>All</title><g><path></path></g></svg></figure>\
              <div class=\"why\"><pre data-short=\"\">code</pre></div><pre data-short=\"\">f()</pre>\
-             <p class=\"folded\">Not printed: More</p><p class=\"folded\">Not printed: Output</p>";
+             <p class=\"folded\">Not printed: More</p>";
         assert_eq!(page, expected);
     }
 }
