@@ -20,9 +20,9 @@ export async function testLectures({ open, test }) {
         await page.emulateMedia({ media: "print" });
         assert.ok(await page.locator("#ties-and-deletions").isHidden());
         await page.emulateMedia({ media: "screen" });
-        await page.getByRole("button", { name: "Ties and deletions" }).click();
+        await page.getByRole("button", { name: "Show more: Ties and deletions · More than two nodes" }).click();
         assert.deepEqual(await shown(), [true, false, true, false]);
-        await page.getByRole("button", { name: "Fugue has the same entries" }).click();
+        await page.getByRole("button", { name: "Fugue, and what our code simplifies" }).click();
         await page.getByRole("link", { name: "Fugue", exact: true }).first().click();
         await fugue.waitFor();
         await switchOf(page).uncheck();
@@ -30,14 +30,52 @@ export async function testLectures({ open, test }) {
         assert.deepEqual(troubles, []);
     });
 
-    await test("only the lectures: several folded sections in a row become one line", async () => {
-        const { page } = await open("ch02-models/2.3-nodes-and-networks");
-        await switchOf(page).check();
-        const headings = page.locator("main > :is(h2, h3).beyond:visible");
-        const [line, before] = [page.getByRole("button", { name: /Show \d optional sections/ }).first(), await headings.count()];
-        const count = Number(/\d/.exec(await line.innerText()));
-        await line.click();
-        assert.ok(count >= 2 && (await headings.count()) >= before + count);
+    await test("a first visitor sees each lesson's Rust, and one line for each run of folds", async () => {
+        const { page, troubles } = await open("ch01-introduction/1.1-about-distributed-systems", { isFirstVisit: true });
+        const lessons = await page.locator(".sidebar a[href*='ch0']:not(.beyond-page, [href*='summary'], [href*='#'])").evaluateAll((all) => all.map((link) => link.href));
+        assert.ok(lessons.length >= 27, `${lessons.length} lessons`);
+        for (const lesson of lessons) {
+            await page.goto(lesson);
+            const seen = await page.evaluate(() => {
+                const inView = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+                const lines = inView(".beyond-toggle");
+                const nextInView = (element) => (!element || element.checkVisibility() ? element : nextInView(element.nextElementSibling));
+                return {
+                    hasRust: inView("main code.editable, main .algorithm:has(code.language-rust)").length > 0,
+                    unfolded: inView("main :is(h2, h3, div).beyond").length,
+                    inRows: lines.filter((line) => nextInView(line.nextElementSibling)?.matches(".beyond-toggle, .beyond")).length,
+                    vague: [...document.querySelectorAll(".beyond-toggle")].filter((line) => line.textContent.includes("…”")).length,
+                };
+            });
+            assert.deepEqual(seen, { hasRust: true, unfolded: 0, inRows: 0, vague: 0 }, lesson);
+        }
+        assert.deepEqual(troubles, []);
+    });
+
+    await test("a first visitor unfolds everything with one control, which is remembered", async () => {
+        const { page } = await open(TEXTS, { isFirstVisit: true });
+        const tie = page.getByText("What if both nodes insert");
+        assert.ok(await tie.isHidden());
+        await switchOf(page).uncheck();
+        await page.reload();
+        assert.ok(await tie.isVisible());
+        assert.equal(await page.locator(".beyond-toggle:visible").count(), 0);
+    });
+
+    await test("a first visitor reaches a folded lab by its address, prints everything, and keeps scheduled questions", async () => {
+        const { page } = await open("glossary", { isFirstVisit: true });
+        await go(page, "ch02-models/2.4-fault-tolerance.html#lab=failure-detector");
+        await page.locator("#lab-failure-detector.lab-live").waitFor();
+        await go(page, "print.html");
+        assert.ok(await page.getByText("What if both nodes insert").isVisible());
+
+        await go(page, "review.html");
+        await page.evaluate(() => {
+            const { id } = notebookCards.cards.find((card) => card.beyond);
+            notebookProgress.set((progress) => (progress.cards[id] = { due: "2001-01-01T00:00:00Z", scheduled_days: 9, first: 1 }));
+        });
+        await page.reload();
+        await page.locator(".review-box", { hasText: "(beyond the course)" }).waitFor();
     });
 
     await test("only the lectures: the sidebar and the arrows skip a page, which still opens by its address", async () => {

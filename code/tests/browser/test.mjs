@@ -116,14 +116,27 @@ function askForVersionOnce() {
     window.fetch = (resource, options) => (String(resource).startsWith("/notebook-version") && asked++ > 0 ? Promise.reject() : send(resource, options));
 }
 
-/** Returns a browser of its own for the current test. @param {import("playwright-core").BrowserContextOptions} [how] */
-async function newContext(how) {
+/** Turns "Only the lectures" off, unless the test has made a choice. */
+function unfoldEverything() {
+    try {
+        localStorage.setItem("notebook-course-only", localStorage.getItem("notebook-course-only") ?? "false");
+    } catch {
+        // Some frames and tests have no storage.
+    }
+}
+
+/**
+ * Returns a browser of its own for the current test. Unless it `isFirstVisit`, the pages show all their parts.
+ * @param {import("playwright-core").BrowserContextOptions & { isFirstVisit?: boolean }} [how]
+ */
+async function newContext({ isFirstVisit, ...how } = {}) {
     // A used context would save little, and would keep an earlier test's `page.clock`.
     const context = await browser.newContext(how);
     context.setDefaultTimeout(PATIENCE);
     current.getStore().contexts.push(context);
     await context.addInitScript(installClock);
     await context.addInitScript(askForVersionOnce);
+    if (!isFirstVisit) await context.addInitScript(unfoldEverything);
     return context;
 }
 
@@ -153,7 +166,7 @@ function troublesOf(page) {
 /**
  * Opens a page of the served book, with its troubles.
  * @param {string} path
- * @param {{ theme?: string, width?: number, height?: number, reducedMotion?: "reduce", hasTouch?: boolean, bypassCSP?: boolean }} [how]
+ * @param {{ theme?: string, width?: number, height?: number, reducedMotion?: "reduce", hasTouch?: boolean, bypassCSP?: boolean, isFirstVisit?: boolean }} [how]
  */
 async function open(path, { theme = "light", width = 1200, height = 900, ...rest } = {}) {
     const context = await newContext({ viewport: { width, height }, ...rest });

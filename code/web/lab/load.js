@@ -28,9 +28,11 @@
     // The address can change without a page load, for example when the reader pastes a link.
     addEventListener("hashchange", () => location.hash.startsWith("#lab=") && location.reload());
 
-    /** Opens every `<details>` around an element. @param {Element} element */
+    /** Opens every fold around an element. @param {Element} element */
     const unfold = (element) => {
         for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+        // theme/lectures.js unfolds what is beyond the course.
+        element.dispatchEvent(new Event("notebook-reveal", { bubbles: true }));
     };
 
     /** @param {number} by */

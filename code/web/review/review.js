@@ -66,7 +66,9 @@ class Review {
 
     /** The questions that the reader wants to be asked. The others keep their progress. */
     get items() {
-        return this.all.filter(({ id, card }) => !this.postponed.has(id) && !(this.lectures?.isOn() && card?.beyond));
+        // A question that is being learnt stays, unless the reader has turned the switch on.
+        const learnt = this.lectures?.choice() ? {} : notebookProgress.get().cards;
+        return this.all.filter(({ id, card }) => !this.postponed.has(id) && !(this.lectures?.isOn() && card?.beyond && !(id in learnt)));
     }
 
     /** Says if the progress is not stored, and reminds the reader to save it if it is. */

@@ -1,6 +1,6 @@
 // @ts-check
-// The switch "Only the lectures", which folds whatever has the badge "beyond the course". The sidebar, the review and the page for
-// printing follow it.
+// The switch "Only the lectures", which folds whatever has the badge "beyond the course". It is on until the reader turns it off. The
+// sidebar, the review and the page for printing follow it.
 /* exported notebookLectures */
 
 const notebookLectures = (() => {
@@ -16,13 +16,18 @@ const notebookLectures = (() => {
         dispatchEvent(new Event("notebook-lectures"));
     }
 
-    function load() {
+    /** Returns what the reader has chosen: "true", "false", or null. */
+    function choice() {
         try {
-            show(localStorage.getItem(KEY) === "true");
+            return localStorage.getItem(KEY);
         } catch {
-            // Without storage, the choice lasts until the page is closed.
+            // Without storage, a choice lasts until the page is closed.
+            return null;
         }
     }
+
+    /** A reader who has chosen nothing expects the page for printing to be whole. */
+    const load = () => show(choice() === null ? !location.pathname.endsWith("/print.html") : choice() === "true");
 
     /** Calls a function now, and whenever the switch changes. @param {() => void} listener */
     function follow(listener) {
@@ -34,12 +39,12 @@ const notebookLectures = (() => {
     function control(text) {
         const box = Object.assign(document.createElement("input"), { type: "checkbox" });
         box.addEventListener("change", () => {
-            show(box.checked);
             try {
                 localStorage.setItem(KEY, String(box.checked));
             } catch {
-                // As in `load`.
+                // As in `choice`.
             }
+            show(box.checked);
         });
         follow(() => (box.checked = isOn()));
         const label = Object.assign(document.createElement("label"), { className: "lectures-switch" });
@@ -50,7 +55,7 @@ const notebookLectures = (() => {
     load();
     // Another tab may change the choice, and so may a later page before the reader goes back.
     for (const event of ["storage", "pageshow"]) addEventListener(event, load);
-    return { isOn, follow, control };
+    return { isOn, choice, follow, control };
 })();
 
 (() => {
@@ -61,21 +66,6 @@ const notebookLectures = (() => {
     const OF_THE_PAGE = ".lecture, .own-page, .moved, .footnote-definition, script";
     /** The function that unfolds each folded element. @type {Map<Element, () => void>} */
     const unfolders = new Map();
-
-    /** Folds some elements behind a button, which it returns. @param {Element} badged @param {Element[]} parts @param {string} topic */
-    function fold(badged, parts, topic) {
-        const button = Object.assign(document.createElement("button"), { type: "button", className: "beyond-toggle" });
-        const show = (/** @type {boolean} */ isOpen) => {
-            for (const part of parts) part.classList.toggle("beyond-folded", !isOpen);
-            badged.classList.toggle("beyond-closed", !isOpen);
-            button.textContent = isOpen ? "Fold this again" : `Show ${topic}`;
-            button.setAttribute("aria-expanded", String(isOpen));
-        };
-        button.addEventListener("click", () => show(badged.classList.contains("beyond-closed")));
-        for (const part of [badged, ...parts]) unfolders.set(part, () => show(true));
-        show(false);
-        return button;
-    }
 
     /** Returns the headings that have the badge, each with its text and its subsections. @param {Element} page */
     function sectionsBeyond(page) {
@@ -92,26 +82,46 @@ const notebookLectures = (() => {
         return sections;
     }
 
-    /** Groups the sections that follow each other directly. @param {Element[][]} sections */
-    function runsOf(sections) {
+    /** Returns the sections, boxes and folds that have the badge, in groups that follow each other directly. @param {Element} page */
+    function runsBeyond(page) {
+        const sections = sectionsBeyond(page);
+        const inSections = sections.flat();
+        const isInSection = (/** @type {Element} */ box) => inSections.some((part) => part.contains(box));
+        const boxes = [...page.querySelectorAll(":is(div, details).beyond:not(.beyond *)")].filter((box) => !isInSection(box));
+        const pieces = [...sections, ...boxes.map((box) => [box])];
+        pieces.sort(([one], [other]) => (one.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1));
         /** @type {Element[][][]} */
         const runs = [];
-        for (const section of sections) {
+        for (const piece of pieces) {
             const run = runs.at(-1);
-            if (run?.at(-1)?.at(-1)?.nextElementSibling === section[0]) run.push(section);
-            else runs.push([section]);
+            if (run?.at(-1)?.at(-1)?.nextElementSibling === piece[0]) run.push(piece);
+            else runs.push([piece]);
         }
-        return runs;
+        // A fold by itself is one line already.
+        return runs.filter((run) => run.length > 1 || !run[0][0].matches("details"));
     }
 
-    /** Folds a section below its heading, or several behind one line that names them. @param {Element[][]} run */
+    /** Returns a few words for what a section, a box or a fold offers. @param {Element} first */
+    function offerOf(first) {
+        if (!first.matches("div")) return (first.querySelector(":scope > summary") ?? first).textContent.trim();
+        const opening = first.textContent.trim().split(/\s+/, 7).join(" ");
+        return first.getAttribute("data-offers") ?? `“${opening} …”`;
+    }
+
+    /** Folds a run behind one line. @param {Element[][]} run */
     function foldRun(run) {
-        const [heading, ...parts] = run[0];
-        if (run.length === 1) return heading.after(fold(heading, parts, "this section"));
-        const line = Object.assign(document.createElement("p"), { className: "beyond-run" });
-        const titles = run.map(([it]) => it.textContent.trim()).join(" · ");
-        line.append(fold(line, run.flat(), `${run.length} optional sections: ${titles}`));
-        heading.before(line);
+        const parts = run.flat();
+        const offers = run.map(([first]) => offerOf(first)).join(" · ");
+        const button = Object.assign(document.createElement("button"), { type: "button", className: "beyond-toggle" });
+        const show = (/** @type {boolean} */ isOpen) => {
+            for (const part of parts) part.classList.toggle("beyond-folded", !isOpen);
+            button.textContent = `${isOpen ? "Hide" : "Show more"}: ${offers}`;
+            button.ariaExpanded = String(isOpen);
+        };
+        button.addEventListener("click", () => show(button.ariaExpanded === "false"));
+        for (const part of parts) unfolders.set(part, () => show(true));
+        show(false);
+        parts[0].before(button);
     }
 
     /** Unfolds the place to which an address leads. @param {string} hash */
@@ -133,12 +143,7 @@ const notebookLectures = (() => {
     /** Adds the buttons, the first time that the switch is on. @param {Element} page */
     function foldAll(page) {
         if (!notebookLectures.isOn() || unfolders.size > 0) return;
-        runsOf(sectionsBeyond(page)).forEach(foldRun);
-        for (const box of page.querySelectorAll("div.beyond")) {
-            const isCode = box.firstElementChild?.matches(".algorithm, pre");
-            const opening = (box.textContent ?? "").trim().split(/\s+/, 7).join(" ");
-            box.prepend(fold(box, [...box.children], isCode ? "our code" : `“${opening} …”`));
-        }
+        runsBeyond(page).forEach(foldRun);
         markLinks(page);
     }
 
@@ -147,7 +152,7 @@ const notebookLectures = (() => {
         const skipped = [...document.querySelectorAll(/** @type {"a"} */ (".sidebar .chapter-item.beyond-folded a"))].map((it) => it.pathname);
         for (const link of page.querySelectorAll(/** @type {"a"} */ ("a[href]:not(.header, .beyond-folded *)"))) {
             const target = link.pathname === location.pathname ? document.getElementById(link.hash.slice(1)) : null;
-            link.classList.toggle("beyond-link", skipped.includes(link.pathname) || Boolean(target?.closest(".beyond-folded, .beyond-closed")));
+            link.classList.toggle("beyond-link", skipped.includes(link.pathname) || Boolean(target?.closest(".beyond-folded")));
         }
     }
 

@@ -220,7 +220,7 @@ const notebookProgress = (() => {
     };
 
     /** Returns the headings of this page that are not folded away. @returns {HTMLElement[]} */
-    const headings = () => [...main.querySelectorAll(/** @type {"h2"} */ ("h2[id], h3[id]"))].filter((heading) => !heading.closest("details"));
+    const headings = () => [...main.querySelectorAll(/** @type {"h2"} */ ("h2[id], h3[id]"))].filter((heading) => !heading.closest("details, .only-lectures .beyond-folded"));
 
     /** Marks the section as read once all headings down to the questions have been visible and enough time has passed. */
     const watchReading = () => {
@@ -228,8 +228,9 @@ const notebookProgress = (() => {
         const { read, begun } = notebookProgress.get();
         if (!questions || page in read) return;
         let { seen, spent } = begun[page] ?? { seen: [], spent: 0 };
-        const sections = headings().filter((heading) => heading.tagName === "H2" && !(questions.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING));
-        const text = [...main.querySelectorAll("p, li")].filter((part) => !part.closest("details")).map((part) => part.textContent).join(" ");
+        // A reader may skip what is beyond the course.
+        const sections = headings().filter((heading) => heading.matches("h2:not(.beyond)") && !(questions.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING));
+        const text = [...main.querySelectorAll("p, li")].filter((part) => !part.closest("details, .only-lectures .beyond-folded")).map((part) => part.textContent).join(" ");
         // People read about 250 words a minute. At four times this speed, a reader has only scrolled through.
         const needed = text.split(/\s+/).length * 60_000 / 1000;
         let since = Date.now();
