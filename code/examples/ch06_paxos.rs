@@ -85,6 +85,7 @@ struct Acceptor {
 
 impl Acceptor {
     // ANCHOR: promising
+    // ANCHOR: beside on receiving Prepare
     fn promise(&mut self, b: Ballot) -> bool {
         let agrees = b > self.promised;
         if agrees {
@@ -95,6 +96,7 @@ impl Acceptor {
     // ANCHOR_END: promising
 
     // ANCHOR: accepting
+    // ANCHOR: beside on receiving Accept
     fn accept(&mut self, b: Ballot, value: Wood) -> bool {
         let agrees = b >= self.promised;
         if agrees {
@@ -178,6 +180,7 @@ impl Paxos {
         }
     }
 
+    // ANCHOR: beside function begin_ballot
     fn begin_ballot(&mut self, ctx: &mut Context<Self>) {
         // P owns the odd ballots, and Q the even ones.
         let next = self.saved.ballot.max(self.rival) + 1;
@@ -225,10 +228,13 @@ impl Layer for Paxos {
         timing: Timing::PartiallySynchronous,
     };
 
+    // ANCHOR: propose
+    // ANCHOR: beside on request to propose
     fn on_request(&mut self, Propose(value): Propose, ctx: &mut Context<Self>) {
         self.wish = value;
         self.begin_ballot(ctx);
     }
+    // ANCHOR_END: propose
 
     fn on_timeout(&mut self, Retry: Retry, ctx: &mut Context<Self>) {
         self.begin_ballot(ctx);
@@ -239,6 +245,7 @@ impl Layer for Paxos {
         match (msg, self.stage) {
             (Message::Prepare(b), _) => self.on_prepare(from, b, ctx),
             // ANCHOR: on_promise
+            // ANCHOR: beside on receiving Promise
             (Message::Promise(b, report), Stage::Preparing) if b == ballot => {
                 self.heard.insert(from);
                 self.highest = if self.variant == Variant::AdoptsFirst {
@@ -254,6 +261,7 @@ impl Layer for Paxos {
             // ANCHOR_END: on_promise
             (Message::Accept(b, value), _) => self.on_accept(from, (b, value), ctx),
             // ANCHOR: decide
+            // ANCHOR: beside on receiving Accepted
             (Message::Accepted(b), Stage::Proposing(value)) if b == ballot => {
                 self.heard.insert(from);
                 if self.heard.len() >= MAJORITY {
@@ -262,6 +270,7 @@ impl Layer for Paxos {
                     ctx.indicate(Decide(value));
                 }
             }
+            // ANCHOR: beside on receiving Reject
             (Message::Reject(b), _) => self.rival = self.rival.max(b),
             // ANCHOR_END: decide
             _ => {}

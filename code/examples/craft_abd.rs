@@ -75,6 +75,7 @@ struct Site {
 
 // ANCHOR: layer
 impl Site {
+    // ANCHOR: beside function ask
     fn ask(&self, msg: Message, ctx: &mut Context<Self>) {
         match msg {
             Message::Query(id) if self.querying.contains_key(&id) => {}
@@ -87,6 +88,7 @@ impl Site {
         ctx.set_timer(Resend(msg), 40 * MILLIS..50 * MILLIS);
     }
 
+    // ANCHOR: beside on receiving Reply
     fn on_reply(&mut self, from: NodeId, id: Id, reply: (Tag, u32), ctx: &mut Context<Self>) {
         let Some((call, mut replies)) = self.querying.remove(&id) else { return };
         replies.insert(from, reply);
@@ -112,6 +114,7 @@ impl Layer for Site {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
+    // ANCHOR: beside on request (id, call)
     fn on_request(&mut self, (id, call): Call, ctx: &mut Context<Self>) {
         self.querying.insert(id, (call, Replies::new()));
         self.ask(Message::Query(id), ctx);
@@ -119,14 +122,17 @@ impl Layer for Site {
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Query
             Message::Query(id) => ctx.send(from, Message::Reply(id, self.tag, self.value)),
             Message::Reply(id, tag, value) => self.on_reply(from, id, (tag, value), ctx),
+            // ANCHOR: beside on receiving Update
             Message::Update(id, tag, value) => {
                 if tag > self.tag {
                     (self.tag, self.value) = (tag, value);
                 }
                 ctx.send(from, Message::Ack(id));
             }
+            // ANCHOR: beside on receiving Ack
             Message::Ack(id) => {
                 let Some((result, acks)) = self.updating.get_mut(&id) else { return };
                 acks.insert(from);

@@ -52,10 +52,12 @@ impl Layer for Site {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: beside on request (id, call)
     fn on_request(&mut self, call: Call, ctx: &mut Context<Self>) {
         ctx.broadcast(call);
     }
 
+    // ANCHOR: beside on delivering (id, call)
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Call>, ctx: &mut Context<Self>) {
         let (id, call) = msg;
         let result = execute(&mut self.value, &call);
@@ -69,6 +71,7 @@ impl Layer for Site {
     }
 }
 
+// ANCHOR: beside function execute
 fn execute(value: &mut u32, call: &CasCall<u32>) -> CasReturn<u32> {
     match *call {
         CasCall::Read => CasReturn::Read(*value),

@@ -120,6 +120,7 @@ impl Site {
         }
     }
 
+    // ANCHOR: beside function vote
     fn vote(&self, ctx: &mut Context<Self>) {
         if let Some((id, _, site)) = self.disk.lock {
             ctx.send(site, Message::Yes(id));
@@ -127,6 +128,7 @@ impl Site {
         }
     }
 
+    // ANCHOR: beside function decide
     fn decide(&mut self, id: Id, ok: bool, ctx: &mut Context<Self>) {
         self.votes.remove(&id);
         for site in NodeId::all(self.n) {
@@ -143,12 +145,14 @@ impl Layer for Site {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
+    // ANCHOR: beside on request (id, call)
     fn on_request(&mut self, (id, call): Call, ctx: &mut Context<Self>) {
         if call != CasCall::Read {
             self.votes.insert(id, BTreeSet::new());
             ctx.set_timer(Timer::Abort(id), 400 * MILLIS..500 * MILLIS);
             self.prepare(id, call, ctx);
         } else if self.disk.lock.is_some() {
+            // ANCHOR: beside on request (id, read)
             self.reads.push(id);
         } else {
             ctx.indicate((id, Some(CasReturn::Read(self.disk.value))));
@@ -157,6 +161,7 @@ impl Layer for Site {
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Prepare
             Message::Prepare(id, call) => {
                 if self.disk.lock.is_none() && self.disk.seen.insert(id) {
                     self.disk.lock = Some((id, call, from));
@@ -164,6 +169,7 @@ impl Layer for Site {
                     self.vote(ctx);
                 }
             }
+            // ANCHOR: beside on receiving Yes
             Message::Yes(id) => {
                 let Some(votes) = self.votes.get_mut(&id) else {
                     return ctx
@@ -176,6 +182,7 @@ impl Layer for Site {
                     self.decide(id, true, ctx);
                 }
             }
+            // ANCHOR: beside on receiving Decision
             Message::Decision(id, ok) => {
                 let Some((_, call, site)) = self.disk.lock.take_if(|it| it.0 == id) else { return };
                 let result = ok.then(|| execute(&mut self.disk.value, &call));
@@ -194,6 +201,7 @@ impl Layer for Site {
         match timer {
             Timer::Prepare(id, call) => self.prepare(id, call, ctx),
             Timer::Vote => self.vote(ctx),
+            // ANCHOR: beside on timeout of Abort
             Timer::Abort(id) if self.votes.contains_key(&id) => {
                 self.decide(id, false, ctx);
                 ctx.indicate((id, None));

@@ -83,6 +83,7 @@ struct Node {
 
 // ANCHOR: layer
 impl Node {
+    // ANCHOR: beside function acquire
     fn acquire(&mut self, ctx: &mut Context<Self>) {
         self.attempt += 1;
         self.expiry = ctx.clock().monotonic + LEASE;
@@ -100,6 +101,7 @@ impl Layer for Node {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
+    // ANCHOR: beside on request to save
     fn on_request(&mut self, Save(data): Save, ctx: &mut Context<Self>) {
         self.data = Some(data);
         self.acquire(ctx);
@@ -112,23 +114,27 @@ impl Layer for Node {
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         let now = ctx.clock().monotonic;
         match msg {
+            // ANCHOR: beside on receiving Acquire
             Message::Acquire(attempt) if now >= self.free_at => {
                 self.token += 1;
                 self.free_at = now + LEASE + MARGIN;
                 ctx.indicate(Report::LeaseFor(from));
                 ctx.send(from, Message::Grant(attempt, self.token));
             }
+            // ANCHOR: beside on receiving Grant
             Message::Grant(attempt, token) if attempt == self.attempt && now < self.expiry => {
                 let Some(data) = self.data else { return };
                 ctx.indicate(Report::LeaseValid);
                 ctx.send(STORE, Message::Write(attempt, data, token));
             }
+            // ANCHOR: beside on receiving Write
             Message::Write(attempt, data, token) if token >= self.highest => {
                 self.highest = token;
                 self.content = Some(data);
                 ctx.indicate(Report::StoredFor(from));
                 ctx.send(from, Message::Done(attempt));
             }
+            // ANCHOR: beside on receiving Done
             Message::Done(attempt) if attempt == self.attempt => {
                 self.data = None;
                 ctx.cancel_timer(Retry);

@@ -70,6 +70,7 @@ struct Site {
 }
 
 impl Site {
+    // ANCHOR: beside function begin
     fn begin(&mut self, id: Id, msg: Message, ctx: &mut Context<Self>) {
         self.pending.insert(id, (msg, BTreeSet::new()));
         self.on_timeout(id, ctx);
@@ -85,11 +86,14 @@ impl Layer for Site {
 
     fn on_request(&mut self, call: Call, ctx: &mut Context<Self>) {
         match call {
+            // ANCHOR: beside on request to recall
             Call::Recall(id, batch) => self.begin(id, Message::Store(id, batch), ctx),
+            // ANCHOR: beside on request to check
             Call::Check(id, batch) => self.begin(id, Message::Ask(id, batch), ctx),
         }
     }
 
+    // ANCHOR: beside on timeout of id
     fn on_timeout(&mut self, id: Id, ctx: &mut Context<Self>) {
         let Some((msg, replied)) = self.pending.get(&id) else { return };
         for site in NodeId::all(4).filter(|site| !replied.contains(site)) {
@@ -102,15 +106,19 @@ impl Layer for Site {
         use Message::{Ask, Listed, Store, Stored, Unlisted};
         let (Store(id, _) | Stored(id) | Ask(id, _) | Listed(id) | Unlisted(id)) = msg;
         match (msg, self.pending.get_mut(&id)) {
+            // ANCHOR: beside on receiving Store(id, batch)
             (Store(_, batch), _) => {
                 self.list.insert(batch);
                 ctx.store(batch);
                 ctx.send(from, Stored(id));
             }
+            // ANCHOR: beside on receiving Ask
             (Ask(_, batch), _) => {
                 ctx.send(from, if self.list.contains(&batch) { Listed(id) } else { Unlisted(id) });
             }
+            // ANCHOR: beside on receiving Listed
             (Listed(_), Some(&mut (Ask(_, batch), _))) => self.begin(id, Store(id, batch), ctx),
+            // ANCHOR: beside on receiving Unlisted
             (Unlisted(_), Some((Ask(..), replied))) => {
                 replied.insert(from);
                 if votes(replied) >= self.r {
@@ -118,6 +126,7 @@ impl Layer for Site {
                     ctx.indicate(Answer::Clear(id));
                 }
             }
+            // ANCHOR: beside on receiving Stored
             (Stored(_), Some((Store(..), replied))) => {
                 replied.insert(from);
                 if votes(replied) >= self.w {

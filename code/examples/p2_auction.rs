@@ -53,16 +53,19 @@ impl Layer for Server {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: beside on request to bid
     fn on_request(&mut self, Bid(buyer, amount): Bid, ctx: &mut Context<Self>) {
         ctx.broadcast(Command::Bid(buyer, amount));
     }
 
+    // ANCHOR: beside on timeout
     fn on_timeout(&mut self, (): (), ctx: &mut Context<Self>) {
         ctx.broadcast(Command::Close(self.price));
     }
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Command>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on delivering Bid
             Command::Bid(buyer, amount) => {
                 if !self.sold && amount > self.price {
                     (self.price, self.winner) = (amount, Some(buyer));
@@ -75,6 +78,7 @@ impl Layer for Server {
                     ctx.indicate(answer(buyer, amount));
                 }
             }
+            // ANCHOR: beside on delivering Close
             Command::Close(amount) => {
                 if !self.sold
                     && amount == self.price

@@ -98,6 +98,7 @@ impl Layer for Drone {
     type Stable = Disk;
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::PartiallySynchronous);
 
+    // ANCHOR: beside on request to volunteer
     fn on_request(&mut self, _: Volunteer, ctx: &mut Context<Self>) {
         self.on_timeout((), ctx);
     }
@@ -116,11 +117,13 @@ impl Layer for Drone {
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Elect
             Message::Elect(t) if t > self.disk.term => {
                 self.disk.term = t;
                 ctx.store(Write::Term(t));
                 ctx.send(from, Message::Vote(t, self.disk.accepted));
             }
+            // ANCHOR: beside on receiving Vote
             Message::Vote(t, last) if self.phase == Phase::Candidate(t) => {
                 self.replied.insert(from);
                 // Pairs are compared by their terms first, and `None` is less than any pair.
@@ -133,11 +136,13 @@ impl Layer for Drone {
                     }
                 }
             }
+            // ANCHOR: beside on receiving Accept(t, drone)
             Message::Accept(t, drone) if t >= self.disk.term => {
                 self.disk = Disk { term: t, accepted: Some((t, drone)) };
                 ctx.store(Write::Proposal(t, drone));
                 ctx.send(from, Message::Accepted(t, drone));
             }
+            // ANCHOR: beside on receiving Accepted
             Message::Accepted(t, drone) if self.phase == Phase::Leader(t) => {
                 self.replied.insert(from);
                 if self.replied.len() > self.n as usize / 2 {

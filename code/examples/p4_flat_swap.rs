@@ -91,6 +91,7 @@ fn tenant_agrees(ctx: &mut Context<Party>) -> bool {
 impl Party {
     fn association(&mut self, from: NodeId, msg: Message, ctx: &mut Context<Self>) {
         match (msg, self.state) {
+            // ANCHOR: beside on receiving Prepare
             (Prepare, Open) if tenant_agrees(ctx) => {
                 self.enter(InDoubt, ctx);
                 ctx.send(BROKER, Yes);
@@ -100,11 +101,13 @@ impl Party {
                 self.enter(Aborted, ctx);
                 ctx.send(BROKER, No);
             }
+            // ANCHOR: beside on receiving Query
             (Query, Open) => {
                 self.enter(Aborted, ctx);
                 ctx.send(from, Outcome(Aborted));
             }
             (Query, Committed | Aborted) => ctx.send(from, Outcome(self.state)),
+            // ANCHOR: beside on receiving Outcome
             (Outcome(outcome), Open | InDoubt) => self.enter(outcome, ctx),
             _ => {}
         }
@@ -163,6 +166,7 @@ impl Layer for Party {
         }
     }
 
+    // ANCHOR: beside on timeout
     fn on_timeout(&mut self, _: Timeout, ctx: &mut Context<Self>) {
         if ctx.me == BROKER && self.state == Open {
             self.decide(Aborted, ctx);

@@ -50,6 +50,7 @@ struct Office {
 
 // ANCHOR: layer
 impl Office {
+    // ANCHOR: beside function rights
     fn rights(&self, me: NodeId) -> u32 {
         let received: u32 = self.given.iter().map(|(_, row)| row[me]).sum();
         SHARE + received - self.given[me].0.iter().sum::<u32>() - self.sold[me]
@@ -70,19 +71,23 @@ impl Layer for Office {
     fn on_request(&mut self, ask: Ask, ctx: &mut Context<Self>) {
         let me = ctx.me;
         ctx.indicate(match ask {
+            // ANCHOR: beside on request to sell
             Ask::Sell if self.rights(me) >= 1 => {
                 self.sold[me] += 1;
                 Answer::Sold
             }
+            // ANCHOR: beside on request to give
             Ask::Give(k, j) if self.rights(me) >= k => {
                 self.given[me][j] += k;
                 Answer::Gave(k, j)
             }
             Ask::Sell | Ask::Give(..) => Answer::Refused,
+            // ANCHOR: beside on request to count
             Ask::Count => Answer::Total(self.sold.0.iter().sum()),
         });
     }
 
+    // ANCHOR: beside on timeout
     fn on_timeout(&mut self, _: Gossip, ctx: &mut Context<Self>) {
         let me = ctx.me;
         for other in self.sold.nodes().filter(|&office| office != me) {
@@ -91,6 +96,7 @@ impl Layer for Office {
         ctx.set_timer(Gossip, PERIOD..PERIOD + 1);
     }
 
+    // ANCHOR: beside on receiving State
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<State>, _: &mut Context<Self>) {
         let State(their_sold, their_given) = msg;
         for i in self.sold.nodes() {

@@ -88,6 +88,7 @@ struct Node {
 
 // ANCHOR: layer
 impl Node {
+    // ANCHOR: beside function serve
     fn serve(&mut self, ctx: &mut Context<Self>) {
         if now(ctx) < self.expiry {
             for _ in 0..std::mem::take(&mut self.reads) {
@@ -99,11 +100,13 @@ impl Node {
         }
     }
 
+    // ANCHOR: beside function hold
     fn hold(&mut self, ctx: &mut Context<Self>) {
         self.leased = true;
         ctx.set_timer(Timer::Expired, WAIT..WAIT + 1);
     }
 
+    // ANCHOR: beside function apply_changes
     fn apply_changes(&mut self, ctx: &mut Context<Self>) {
         for price in self.changes.drain(..) {
             self.price = price;
@@ -123,10 +126,12 @@ impl Layer for Node {
 
     fn on_request(&mut self, call: Call, ctx: &mut Context<Self>) {
         match call {
+            // ANCHOR: beside on request to read
             Call::Read => {
                 self.reads += 1;
                 self.serve(ctx);
             }
+            // ANCHOR: beside on request to change
             Call::Change(price) => {
                 self.changes.push(price);
                 if !self.leased {
@@ -138,10 +143,12 @@ impl Layer for Node {
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Ask
             Message::Ask(asked) if self.changes.is_empty() => {
                 self.hold(ctx);
                 ctx.send(from, Message::Grant(asked, self.price));
             }
+            // ANCHOR: beside on receiving Grant
             Message::Grant(asked, price) if now(ctx).max(self.expiry) < asked + LEASE => {
                 (self.cached, self.expiry) = (price, asked + LEASE);
                 self.serve(ctx);
@@ -153,6 +160,7 @@ impl Layer for Node {
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
             Timer::Retry => self.serve(ctx),
+            // ANCHOR: beside on timeout of Expired
             Timer::Expired => {
                 self.leased = false;
                 self.apply_changes(ctx);

@@ -81,6 +81,7 @@ impl Device {
         }
     }
 
+    // ANCHOR: beside function handle
     fn handle(&mut self, sender: NodeId, msg: Message, ctx: &mut Context<Self>) {
         let me = ctx.me;
         match msg {
@@ -97,6 +98,7 @@ impl Device {
                 self.have[sender] += 1;
             }
             Message::Read(_) => ctx.send(sender, Message::Log(self.log.clone(), self.have.clone())),
+            // ANCHOR: beside on receiving Done
             Message::Done(vector) => {
                 self.seen = vector;
                 if let Some(Ask::Write(note, _)) = self.asks.pop_front() {
@@ -121,6 +123,7 @@ impl Layer for Device {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: beside on request to write
     fn on_request(&mut self, ask: Ask, ctx: &mut Context<Self>) {
         self.asks.push_back(ask);
         if self.asks.len() == 1 {
@@ -128,6 +131,7 @@ impl Layer for Device {
         }
     }
 
+    // ANCHOR: beside on receiving msg
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         self.waiting.push((from, msg));
         while let Some(index) = self.waiting.iter().position(|(_, msg)| self.is_ready(msg)) {

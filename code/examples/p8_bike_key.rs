@@ -70,6 +70,7 @@ impl Phone {
         ctx.store(phone);
     }
 
+    // ANCHOR: beside function resend
     fn resend(&self, ctx: &mut Context<Self>) {
         if self.pending {
             ctx.send(self.owner, Message::Key(self.number));
@@ -91,6 +92,7 @@ impl Layer for Phone {
         }
     }
 
+    // ANCHOR: beside on request to give
     fn on_request(&mut self, GiveTo(phone): GiveTo, ctx: &mut Context<Self>) {
         if self.owner == ctx.me {
             self.store(Phone { owner: phone, number: self.number + 1, pending: true }, ctx);
@@ -99,12 +101,14 @@ impl Layer for Phone {
         }
     }
 
+    // ANCHOR: beside on timeout
     fn on_timeout(&mut self, _: Resend, ctx: &mut Context<Self>) {
         self.resend(ctx);
     }
 
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Message>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Key
             Message::Key(k) => {
                 if k > self.number {
                     self.store(Phone { owner: ctx.me, number: k, pending: false }, ctx);
@@ -112,6 +116,7 @@ impl Layer for Phone {
                 }
                 ctx.send(from, Message::Ack(k));
             }
+            // ANCHOR: beside on receiving Ack
             Message::Ack(k) if self.pending && k == self.number => {
                 self.store(Phone { pending: false, ..*self }, ctx);
             }

@@ -83,11 +83,13 @@ impl Layer for Pinger {
     /// It is time for the next ping, or the reply is overdue.
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
+            // ANCHOR: beside every
             Timer::NextPing => {
                 ctx.send(WATCHED, Message::Ping);
                 ctx.set_timer(Timer::Deadline, TIMEOUT..TIMEOUT + 1);
                 ctx.set_timer(Timer::NextPing, PERIOD..PERIOD + 1);
             }
+            // ANCHOR: beside on timeout of Deadline
             Timer::Deadline => self.set_suspected(true, ctx),
         }
     }
@@ -95,7 +97,9 @@ impl Layer for Pinger {
     /// A ping or a reply arrives.
     fn on_receive(&mut self, packet: Deliver<Message>, ctx: &mut Context<Self>) {
         match packet.msg {
+            // ANCHOR: beside on receiving Ping
             Message::Ping => ctx.send(packet.from, Message::Reply),
+            // ANCHOR: beside on receiving Reply
             Message::Reply => {
                 ctx.cancel_timer(Timer::Deadline);
                 self.set_suspected(false, ctx);

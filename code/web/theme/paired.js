@@ -1,42 +1,11 @@
 // @ts-check
-// Where an algorithm has room, shows its pseudocode beside its Rust, with each handler level with its counterpart. The two are
-// paired by name, because the house rules make the pseudocode use the names of the Rust. Elsewhere, algorithm.js shows tabs.
+// Where an algorithm has room, shows its pseudocode beside its Rust, with each handler level with its counterpart. The build names
+// the pairs in `data-pairs` (tools/pages/src/steps/pairs.rs). Elsewhere, algorithm.js shows tabs.
 
 (() => {
     /** The widths in pixels from which an algorithm has two columns, and at which no line of either needs to wrap. */
     const [NARROWEST, WIDEST] = [800, 1480];
     const MARGIN = 8;
-    /** The name of the Rust handler, after `on_`, for each first word after `on`. */
-    const HANDLERS = new Map([
-        ["request", "request"],
-        ["receiving", "receive"],
-        ["delivering", "receive"],
-        ["timeout", "timeout"],
-        ["recovery", "recovery"],
-        ["start", "start"],
-    ]);
-    /** The requests to a map have two names each. @type {Map<string | undefined, string>} */
-    const SYNONYMS = new Map([["read", "Read|Get"], ["write", "Write|Set"]]);
-
-    /**
-     * Returns the row of the Rust at which a handler of the pseudocode begins, or -1.
-     * @param {string} heading such as `on receiving Vote(tx) from sender` @param {string[]} rust
-     */
-    function rowOf(heading, rust) {
-        const [, kind, event = "", rest] = /^(\w+)(?: (\w+))?(.*)/.exec(heading) ?? [];
-        if (kind === "initially") return rust.findIndex((line) => /^(pub\S* )?struct /.test(line));
-        const method = (/** @type {string | undefined} */ name) => rust.findIndex((line) => new RegExp(`\\bfn (on_)?${name}\\b`).test(line));
-        if (kind === "function") return method(event);
-        const variant = /^(?: of)? ([A-Z]\w+)/.exec(rest)?.[1] ?? /^ to (\w+)/.exec(rest)?.[1];
-        // A packet called `Request` is not handled by `on_request`.
-        const own = variant === "Request" ? -1 : method(variant?.replace(/\B[A-Z]/g, "_$&").toLowerCase() ?? event);
-        if (own >= 0) return own;
-        // Otherwise it is an arm of the handler for its kind of event, or all of that handler.
-        const handler = method(HANDLERS.get(event));
-        const arm = new RegExp(`^ *\\w+::(${SYNONYMS.get(variant) ?? variant})\\b.*=>`, "i");
-        const next = rust.findIndex((line, row) => row > handler && (arm.test(line) || /\bfn /.test(line)));
-        return arm.test(rust[next] ?? "") ? next : handler;
-    }
 
     /** Returns a listing's lines as elements. Its text and its colours stay as they are. @param {Element} code */
     function linesOf(code) {
@@ -65,42 +34,36 @@
         return lines;
     }
 
-    /**
-     * Returns the most pairs of a heading and a line of Rust that keep the order of both columns.
-     * @param {HTMLElement[]} headings @param {HTMLElement[]} rust
-     */
-    function pairsOf(headings, rust) {
-        /** For each heading so far, the longest chain of pairs that ends with it. @type {[HTMLElement, number][][]} */
-        const chains = [];
-        const longest = (/** @type {typeof chains} */ some) => some.reduce((best, it) => (it.length > best.length ? it : best), []);
-        for (const heading of headings) {
-            const row = rowOf(heading.textContent, rust.map((line) => line.textContent));
-            if (row >= 0) chains.push([...longest(chains.filter((it) => it[it.length - 1][1] < row)), [heading, row]]);
-        }
-        return longest(chains).map(([heading, row]) => [heading, rust[startOf(rust, row)]]);
-    }
-
-    /** Returns the first of the comments and attributes above a row, which belong to it. @param {HTMLElement[]} rust @param {number} row */
-    function startOf(rust, row) {
-        const belongs = (/** @type {HTMLElement | undefined} */ line) =>
-            line?.parentElement === rust[row].parentElement && /^ *(\/\/|#\[)/.test(line.textContent);
-        return rust.slice(0, row).findLastIndex((line) => !belongs(line)) + 1;
-    }
-
     /** Moves the higher line of each pair down, and each mark beside its line. @param {HTMLElement} algorithm */
     function align(algorithm) {
-        const listings = [...algorithm.querySelectorAll("code.language-rust")].filter((code) => code.checkVisibility());
-        const rust = listings.flatMap(linesOf);
-        const headings = [.../** @type {NodeListOf<HTMLElement>} */ (algorithm.querySelectorAll(".pseudo-line:has(.pseudo-handler)"))];
-        for (const line of [...headings, ...rust]) {
-            line.style.removeProperty("--gap");
-            line.classList.remove("pair-start");
+        const listings = [...algorithm.querySelectorAll("code.language-rust:not(.listing-edited *)")].map(linesOf);
+        const pseudocode = [.../** @type {NodeListOf<HTMLElement>} */ (algorithm.querySelectorAll(".pseudo-line"))];
+        for (const moved of /** @type {NodeListOf<HTMLElement>} */ (algorithm.querySelectorAll(".pair-start"))) {
+            moved.style.removeProperty("--gap");
+            moved.classList.remove("pair-start");
+        }
+        /** The Rust of each heading's line, in the order of the Rust. A handler with several pieces begins at the first. @type {Map<number, HTMLElement>} */
+        const pairs = new Map();
+        for (const pair of algorithm.dataset.pairs?.split(" ") ?? []) {
+            const [heading, listing, line] = pair.split(":").map(Number);
+            if (!pairs.has(heading)) pairs.set(heading, listings[listing][line]);
+        }
+        // The handlers follow the order of their Rust.
+        let order = 0;
+        for (const [number, line] of pseudocode.entries()) {
+            if (pairs.has(number)) order = [...pairs.keys()].indexOf(number) + 1;
+            line.style.order = String(order);
         }
         const top = (/** @type {Element} */ it) => it.getBoundingClientRect().top;
-        for (const [heading, line] of pairsOf(headings, rust)) {
-            for (const it of [heading, line]) it.classList.add("pair-start");
+        for (const [number, line] of pairs) {
+            const heading = pseudocode[number];
+            // A draft may have replaced the listing, and the search's marks the lines of the pseudocode.
+            if (!heading || !line.checkVisibility()) continue;
+            // Space above a listing stays outside its panel, where it does not look like missing code.
+            const start = line.previousElementSibling ? line : /** @type {HTMLElement} */ (line.closest(".algorithm > *"));
+            for (const it of [heading, start]) it.classList.add("pair-start");
             const gap = top(line) - top(heading);
-            (gap > 0 ? heading : line).style.setProperty("--gap", `${Math.abs(gap)}px`);
+            (gap > 0 ? heading : start).style.setProperty("--gap", `${Math.abs(gap)}px`);
         }
         for (const mark of /** @type {NodeListOf<HTMLElement>} */ (algorithm.querySelectorAll(".why > ul > li"))) {
             const why = /** @type {Element} */ (mark.closest(".why"));
@@ -115,10 +78,11 @@
         if (!parent) return;
         const { paddingLeft, paddingRight } = getComputedStyle(parent);
         let room = parent.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
-        if (parent.matches("main")) {
+        const main = parent.matches("main, main > div.beyond") && parent.closest("main");
+        if (main) {
             // Outside a fold, an algorithm may be wider than the text, up to the arrows that turn the page.
             const arrow = Math.max(MARGIN, document.querySelector(".nav-chapters")?.clientWidth ?? 0);
-            room = Math.max(room, (parent.parentElement?.clientWidth ?? 0) - 2 * arrow);
+            room = Math.max(room, (main.parentElement?.clientWidth ?? 0) - 2 * arrow);
         }
         const isPaired = room >= NARROWEST && !algorithm.querySelector(".listing-replaced");
         algorithm.classList.toggle("paired", isPaired);

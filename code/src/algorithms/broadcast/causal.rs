@@ -73,6 +73,7 @@ impl<M: Value> Layer for Causal<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let mut deps = self.delivered.clone();
@@ -82,6 +83,7 @@ impl<M: Value> Layer for Causal<M> {
         self.send_seq += 1;
     }
 
+    // ANCHOR: beside on receiving (msg, deps)
     /// A message arrives, which may be one of this node's own.
     fn on_receive(
         &mut self,

@@ -55,6 +55,7 @@ impl<M: Value> Layer for Direct<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         for node in NodeId::all(self.nodes) {
@@ -65,6 +66,7 @@ impl<M: Value> Layer for Direct<M> {
         ctx.deliver(ctx.me, msg);
     }
 
+    // ANCHOR: beside on receiving msg
     /// A message arrives.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<M>, ctx: &mut Context<Self>) {
         ctx.deliver(from, msg);

@@ -72,6 +72,7 @@ impl<M: Value> Layer for Eager<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message. It is handled like a message that arrives.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let named = Named { msg, sender: ctx.me, number: self.send_seq };
@@ -79,6 +80,7 @@ impl<M: Value> Layer for Eager<M> {
         self.receive(named, ctx);
     }
 
+    // ANCHOR: beside on receiving (sender, number, msg)
     /// A message comes from its broadcaster, or from a node that passes it on.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);
@@ -98,6 +100,7 @@ impl<M: Value> Layer for Eager<M> {
 
 impl<M: Value> Eager<M> {
     // ANCHOR: receive
+    // ANCHOR: beside function receive
     /// Passes a new message on to all other nodes, and delivers it.
     fn receive(&mut self, named: Named<M>, ctx: &mut Context<Self>) {
         if !self.seen.insert((named.sender, named.number)) {

@@ -69,12 +69,14 @@ impl<M: Value> Layer for Fifo<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         ctx.broadcast((msg, self.send_seq));
         self.send_seq += 1;
     }
 
+    // ANCHOR: beside on receiving (msg, seq)
     /// A message arrives, which may be one of this node's own.
     fn on_receive(
         &mut self,

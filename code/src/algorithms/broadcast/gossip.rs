@@ -75,6 +75,7 @@ impl<M: Value> Layer for Gossip<M> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message. It is handled like a message that arrives.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         let named = Named { msg, sender: ctx.me, number: self.send_seq };
@@ -82,6 +83,7 @@ impl<M: Value> Layer for Gossip<M> {
         self.receive(named, ctx);
     }
 
+    // ANCHOR: beside on receiving (sender, number, msg)
     /// A message arrives.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Named<M>>, ctx: &mut Context<Self>) {
         self.receive(msg, ctx);
@@ -101,6 +103,7 @@ impl<M: Value> Layer for Gossip<M> {
 
 impl<M: Value> Gossip<M> {
     // ANCHOR: receive
+    // ANCHOR: beside function receive
     /// Passes a new message on to a few other nodes, chosen at random, and delivers it.
     fn receive(&mut self, named: Named<M>, ctx: &mut Context<Self>) {
         if !self.seen.insert((named.sender, named.number)) {

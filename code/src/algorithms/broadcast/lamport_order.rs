@@ -108,12 +108,14 @@ impl<M: Value> Layer for LamportOrder<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         self.time += 1;
         ctx.broadcast(Stamped::Message(self.time, msg));
     }
 
+    // ANCHOR: beside on receiving Message
     /// A message or an acknowledgement arrives, which may be this node's own.
     fn on_receive(
         &mut self,

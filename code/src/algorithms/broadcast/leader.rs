@@ -77,6 +77,7 @@ impl<M: Value> Layer for Leader<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message. Only the leader does so itself.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         if ctx.me == self.leader {
@@ -89,7 +90,9 @@ impl<M: Value> Layer for Leader<M> {
     /// The leader gets messages over the link. All nodes get the messages that it broadcasts.
     fn on_receive(&mut self, hear: Hear<M>, ctx: &mut Context<Self>) {
         match hear {
+            // ANCHOR: beside on receiving msg
             Hear::Link(Deliver { from, msg }) => ctx.broadcast((msg, from)),
+            // ANCHOR: beside on receiving (msg, sender)
             Hear::Broadcast(Deliver { msg: (msg, sender), .. }) => ctx.deliver(sender, msg),
         }
     }

@@ -97,6 +97,7 @@ impl Disciplined {
     }
 
     // ANCHOR: read
+    // ANCHOR: beside on the hardware
     /// The clocks at the moment when the counter says `counter`, which is never before
     /// the last correction.
     fn at(self, counter: Time) -> Self {
@@ -127,6 +128,7 @@ impl Disciplined {
     }
 
     // ANCHOR: correct
+    // ANCHOR: beside on receiving an estimate
     /// Corrects the clocks, which turn out to be `skew` nanoseconds behind, or ahead if
     /// `skew` is negative.
     pub fn correct(&mut self, counter: Time, skew: i64) -> Correction {
@@ -220,9 +222,12 @@ impl Layer for Discipline {
         }
     }
 
+    // ANCHOR: recovery
+    // ANCHOR: beside on recovery
     /// Begins anew: the node's own clock has gone on.
     fn on_recovery(mut fresh: Self, (): (), ctx: &mut Context<Self>) -> Self {
         fresh.on_start(ctx);
         fresh
     }
+    // ANCHOR_END: recovery
 }

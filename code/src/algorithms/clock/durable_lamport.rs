@@ -73,7 +73,9 @@ impl<M: Value> Layer for DurableLamport<M> {
         self.t += 1;
         ctx.store(Reached(self.t));
         let event = match step {
+            // ANCHOR: beside on a local
             ClockRequest::Local => Happened::Local,
+            // ANCHOR: beside on request to send
             ClockRequest::Send { to, msg } => {
                 ctx.send(to, (self.t, msg.clone()));
                 Happened::Sent { to, msg }
@@ -82,6 +84,7 @@ impl<M: Value> Layer for DurableLamport<M> {
         ctx.indicate(Stamped { time: self.t, event });
     }
 
+    // ANCHOR: beside on receiving (t′, msg)
     fn on_receive(
         &mut self,
         Deliver { from, msg: (t, msg) }: Deliver<(u64, M)>,
@@ -92,6 +95,7 @@ impl<M: Value> Layer for DurableLamport<M> {
         ctx.indicate(Stamped { time: self.t, event: Happened::Received { from, msg } });
     }
 
+    // ANCHOR: beside on recovery
     /// The node recovers, and continues from the stored counter.
     fn on_recovery(fresh: Self, Counter(t): Counter, _: &mut Context<Self>) -> Self {
         DurableLamport { t, ..fresh }

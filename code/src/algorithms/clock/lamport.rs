@@ -59,17 +59,20 @@ impl<M> Lamport<M> {
 
 impl<M: Value> Lamport<M> {
     // ANCHOR: steps
+    // ANCHOR: beside on a local
     /// Counts a local event.
     fn local_event(&mut self) {
         self.t += 1;
     }
 
+    // ANCHOR: beside on request to send
     /// Counts a send event, and attaches its timestamp to the message.
     fn send(&mut self, to: NodeId, msg: M, ctx: &mut Context<Self>) {
         self.t += 1;
         ctx.send(to, (self.t, msg));
     }
 
+    // ANCHOR: beside on receiving (t′, msg)
     /// Counts the receipt of a message that was sent with the timestamp `t`.
     fn receive(&mut self, from: NodeId, (t, msg): (u64, M), ctx: &mut Context<Self>) {
         self.t = self.t.max(t) + 1;

@@ -103,6 +103,7 @@ pub struct Exchange {
 }
 
 impl Exchange {
+    // ANCHOR: beside on receiving Answer
     /// δ: how long both messages took together.
     pub fn delay(&self) -> i64 {
         difference(self.t4, self.t1) - difference(self.t3, self.t2)
@@ -204,12 +205,16 @@ impl Ntp {
     }
 
     // ANCHOR: ask
+    // ANCHOR: beside function begin_round
     /// Begins a new round. Late answers from a failed one still count, because all may be that slow.
     fn begin_round(&mut self, ctx: &mut Context<Self>) {
         (self.left, self.samples) = (self.requests, Vec::new());
         self.ask(ctx);
     }
 
+    // ANCHOR: one_request
+    // ANCHOR: beside periodically
+    // ANCHOR: beside function ask
     /// Asks every server for the time.
     fn ask(&mut self, ctx: &mut Context<Self>) {
         let t1 = time_of_day(ctx);
@@ -223,9 +228,11 @@ impl Ntp {
             _ => ctx.set_timer(Timer::Ask, GAP..GAP + 1),
         }
     }
+    // ANCHOR_END: one_request
     // ANCHOR_END: ask
 
     // ANCHOR: estimate
+    // ANCHOR: beside on receiving Answer
     /// Notes the answer of a server, with the error that it may have.
     fn on_answer(&mut self, server: NodeId, t1: Time, t2: Time, t3: Time, ctx: &mut Context<Self>) {
         if !self.asked.remove(&(server, t1)) {
@@ -241,6 +248,7 @@ impl Ntp {
         self.samples.push(Sample { server, offset: difference(time, taken), error, taken });
     }
 
+    // ANCHOR: beside on timeout of End
     /// Ends the round. If too few servers have answered, asks all of them again: at once, unless
     /// that has failed too often.
     fn end_round(&mut self, ctx: &mut Context<Self>) {
@@ -295,11 +303,14 @@ impl Layer for Ntp {
     /// Notes when a request arrives, or evaluates an answer.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: on_request
+            // ANCHOR: beside on receiving Request
             Packet::Request { t1 } => {
                 let t2 = time_of_day(ctx);
                 self.to_answer.insert((from, t1), t2);
                 ctx.set_timer(Timer::Answer(from, t1), self.work..self.work + 1);
             }
+            // ANCHOR_END: on_request
             Packet::Answer { t1, t2, t3 } => self.on_answer(from, t1, t2, t3, ctx),
         }
     }
@@ -309,6 +320,7 @@ impl Layer for Ntp {
         match timer {
             Timer::Ask => self.ask(ctx),
             Timer::End => self.end_round(ctx),
+            // ANCHOR: beside on start
             Timer::Poll => {
                 // Late answers show that the servers are back, but need more than one round.
                 if combine(&self.samples, self.servers.len()).is_some() {
@@ -317,12 +329,13 @@ impl Layer for Ntp {
                 self.asked.clear();
                 self.begin_round(ctx);
             }
+            // ANCHOR: on_answer_due
             Timer::Answer(client, t1) => {
                 if let Some(t2) = self.to_answer.remove(&(client, t1)) {
                     let t3 = time_of_day(ctx);
                     ctx.send(client, Packet::Answer { t1, t2, t3 });
                 }
-            }
+            } // ANCHOR_END: on_answer_due
         }
     }
     // ANCHOR_END: server

@@ -109,17 +109,20 @@ impl<M> Vector<M> {
 
 impl<M: Value> Vector<M> {
     // ANCHOR: steps
+    // ANCHOR: beside on a local
     /// Counts a local event.
     fn local_event(&mut self, ctx: &Context<Self>) {
         self.t.0[ctx.me] += 1;
     }
 
+    // ANCHOR: beside on request to send
     /// Counts a send event, and attaches its timestamp to the message.
     fn send(&mut self, to: NodeId, msg: M, ctx: &mut Context<Self>) {
         self.t.0[ctx.me] += 1;
         ctx.send(to, (self.t.clone(), msg));
     }
 
+    // ANCHOR: beside on receiving (t′, msg)
     /// Counts the receipt of a message that was sent with the timestamp `t`.
     fn receive(&mut self, from: NodeId, (t, msg): (VectorTime, M), ctx: &mut Context<Self>) {
         self.t.merge(&t);

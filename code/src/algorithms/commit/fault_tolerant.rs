@@ -153,6 +153,7 @@ impl FaultTolerantCommit {
     }
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to commit
     /// At the client: asks every participant to prepare.
     fn ask(tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
         for &node in nodes {
@@ -160,6 +161,7 @@ impl FaultTolerantCommit {
         }
     }
 
+    // ANCHOR: beside on receiving Prepare
     /// Casts this node's own vote.
     fn prepare(&mut self, tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
         self.replicas.insert(tx, nodes.clone());
@@ -170,6 +172,7 @@ impl FaultTolerantCommit {
         self.vote(tx, ctx.me, yes, ctx);
     }
 
+    // ANCHOR: beside on suspecting
     /// Votes no on behalf of a suspected node, in each undecided transaction that it takes part in.
     fn suspect(&mut self, node: NodeId, ctx: &mut Context<Self>) {
         for (&tx, replicas) in &self.replicas {
@@ -179,6 +182,7 @@ impl FaultTolerantCommit {
         }
     }
 
+    // ANCHOR: beside function vote
     /// Sends a vote in the name of `voter` by total order broadcast.
     fn vote(&self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
         ctx.broadcast(Vote { tx, replicas: self.replicas[&tx].clone(), of: voter, yes });
@@ -186,6 +190,7 @@ impl FaultTolerantCommit {
     // ANCHOR_END: handlers
 
     // ANCHOR: count
+    // ANCHOR: beside on delivering Vote
     /// Counts a vote that the broadcast delivers, if it is the first vote of its participant.
     fn count(&mut self, tx: Transaction, voter: NodeId, yes: bool, ctx: &mut Context<Self>) {
         let replicas = &self.replicas[&tx];
@@ -204,6 +209,7 @@ impl FaultTolerantCommit {
         }
     }
 
+    // ANCHOR: beside function end
     /// Ends the transaction at this node, and releases its locks.
     fn end(&mut self, tx: Transaction, outcome: Outcome, ctx: &mut Context<Self>) {
         self.decided.insert(tx);
@@ -213,6 +219,7 @@ impl FaultTolerantCommit {
     // ANCHOR_END: count
 
     // ANCHOR: early
+    // ANCHOR: beside function on_prepare
     /// Prepares a transaction when this node first hears of it, and acts on earlier suspicions.
     fn on_prepare(&mut self, tx: Transaction, nodes: &BTreeSet<NodeId>, ctx: &mut Context<Self>) {
         if self.replicas.contains_key(&tx) {
@@ -224,12 +231,14 @@ impl FaultTolerantCommit {
         }
     }
 
+    // ANCHOR: beside function on_suspect
     /// Acts on a suspicion, and remembers it for transactions that this node hears of later.
     fn on_suspect(&mut self, node: NodeId, ctx: &mut Context<Self>) {
         self.suspected.insert(node);
         self.suspect(node, ctx);
     }
 
+    // ANCHOR: beside function on_vote
     /// Counts a vote at a participant, which prepares first if the vote has overtaken the request.
     fn on_vote(&mut self, vote: &Vote, ctx: &mut Context<Self>) {
         if !vote.replicas.contains(&ctx.me) {

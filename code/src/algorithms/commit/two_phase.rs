@@ -228,6 +228,7 @@ impl TwoPhaseCommit {
     }
 
     // ANCHOR: ask
+    // ANCHOR: beside on receiving Commit
     /// Phase 1: a client asks to commit, and the coordinator asks all participants to prepare.
     fn on_commit(
         &mut self,
@@ -248,6 +249,7 @@ impl TwoPhaseCommit {
     // ANCHOR_END: ask
 
     // ANCHOR: decide
+    // ANCHOR: beside on receiving Vote
     /// Phase 1 ends when all participants have voted yes, or when one has voted no.
     fn on_vote(&mut self, from: NodeId, tx: Transaction, yes: bool, ctx: &mut Context<Self>) {
         let Some(voters) = self.votes.get_mut(&tx) else { return };
@@ -261,6 +263,7 @@ impl TwoPhaseCommit {
         }
     }
 
+    // ANCHOR: beside function decide
     /// Stores the decision, and only then tells the participants.
     fn decide(&mut self, tx: Transaction, outcome: Outcome, ctx: &mut Context<Self>) {
         self.votes.remove(&tx);
@@ -272,6 +275,7 @@ impl TwoPhaseCommit {
     // ANCHOR_END: decide
 
     // ANCHOR: tell
+    // ANCHOR: beside function tell
     /// Phase 2: sends the decision to all participants that have not acknowledged it.
     fn tell(&self, tx: Transaction, ctx: &mut Context<Self>) {
         let Some((waiting, Some(outcome))) = self.kept.log.get(&tx) else { return };
@@ -285,6 +289,7 @@ impl TwoPhaseCommit {
     // ANCHOR_END: tell
 
     // ANCHOR: prepare
+    // ANCHOR: beside on receiving Prepare
     /// Phase 1 at a participant: it stores its writes before it votes yes.
     fn on_prepare(&mut self, from: NodeId, tx: Transaction, ctx: &mut Context<Self>) {
         if self.has_voted(tx) {
@@ -350,20 +355,28 @@ impl Layer for TwoPhaseCommit {
         match packet {
             Packet::Commit(tx, participants) => self.on_commit(tx, participants, ctx),
             Packet::Vote(tx, yes) => self.on_vote(from, tx, yes, ctx),
+            // ANCHOR: on_ack
+            // ANCHOR: beside on receiving Ack
             Packet::Ack(tx) => self.store(CommitWrite::Acknowledged(tx, from), ctx),
+            // ANCHOR_END: on_ack
             Packet::Work(tx, writes) if !self.has_voted(tx) => {
                 let prepared = |other| self.kept.ready.contains_key(&other);
                 self.workspace.execute_at(ctx.clock().monotonic, tx, writes, prepared);
             }
             Packet::Work(tx, writes) => self.workspace.refuse_reuse(tx, &writes),
+            // ANCHOR: on_decision
+            // ANCHOR: beside on receiving Decision
             Packet::Decision(tx, outcome) => {
                 self.end(tx, outcome, ctx);
                 ctx.send(from, Packet::Ack(tx));
             }
+            // ANCHOR_END: on_decision
             Packet::Prepare(tx) => self.on_prepare(from, tx, ctx),
         }
     }
 
+    // ANCHOR: on_timeout
+    // ANCHOR: beside on timeout of Votes
     /// The coordinator has waited long enough.
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
@@ -371,8 +384,10 @@ impl Layer for TwoPhaseCommit {
             Timer::Acks(tx) => self.tell(tx, ctx),
         }
     }
+    // ANCHOR_END: on_timeout
 
     // ANCHOR: recovery
+    // ANCHOR: beside on recovery
     /// A participant reports again which transactions it is in doubt about, and which are over. A
     /// coordinator repeats its decisions, and aborts each transaction that it had not decided.
     fn on_recovery(fresh: Self, kept: CommitState, ctx: &mut Context<Self>) -> Self {

@@ -59,6 +59,7 @@ impl Workspace {
     }
 
     // ANCHOR: workspace
+    // ANCHOR: beside on receiving Work
     /// Executes a transaction, after discarding each one in its way whose [`LEASE`] has expired.
     /// A transaction that is `prepared` keeps its locks, because this node has voted yes on it.
     pub fn execute_at(
@@ -82,6 +83,7 @@ impl Workspace {
         }
     }
 
+    // ANCHOR: beside function execute
     /// Locks the keys of a transaction and notes its writes, unless one of the keys is locked.
     pub fn execute(&mut self, tx: Transaction, writes: Vec<Write>) {
         let free = |write: &Write| self.holder(write.key).is_none_or(|holder| holder == tx);

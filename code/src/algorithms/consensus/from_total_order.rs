@@ -65,11 +65,13 @@ impl<V: Value> Layer for FromTotalOrder<V> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to propose
     /// The application proposes a value: broadcasts it.
     fn on_request(&mut self, Propose { instance, value }: Propose<V>, ctx: &mut Context<Self>) {
         ctx.broadcast((instance, value));
     }
 
+    // ANCHOR: beside on delivering (instance, value)
     /// A proposal is delivered. The first one in each instance is the decision.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<(Instance, V)>, ctx: &mut Context<Self>) {
         let (instance, value) = msg;

@@ -111,6 +111,7 @@ impl<M: Value> Layer for ToTotalOrder<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to broadcast
     /// The application broadcasts a message, which waits until it gets a position.
     fn on_request(&mut self, Broadcast { msg }: Broadcast<M>, ctx: &mut Context<Self>) {
         self.waiting.push_back(Proposal { sender: ctx.me, number: self.number, msg });
@@ -118,6 +119,7 @@ impl<M: Value> Layer for ToTotalOrder<M> {
         self.propose(ctx);
     }
 
+    // ANCHOR: beside on deciding value
     /// A position is decided: delivers every message whose turn has come, and then proposes this
     /// node's oldest message that has no position yet.
     fn on_receive(&mut self, decision: Decide<Proposal<M>>, ctx: &mut Context<Self>) {
@@ -141,6 +143,7 @@ impl<M: Value> Layer for ToTotalOrder<M> {
 
 // ANCHOR: propose
 impl<M: Value> ToTotalOrder<M> {
+    // ANCHOR: beside function propose
     /// Proposes the oldest waiting message for the next position, but only once.
     fn propose(&mut self, ctx: &mut Context<Self>) {
         if self.proposed < self.next

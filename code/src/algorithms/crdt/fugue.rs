@@ -156,12 +156,14 @@ impl Fugue {
     pub fn change(&mut self, edit: Edit, me: NodeId) -> Option<TreeChange> {
         let order = self.order();
         match edit {
+            // ANCHOR: beside on request to insert
             Edit::Insert { index, value } => {
                 // The root is at place 0.
                 let before = if index == 0 { 0 } else { self.place(&order, index - 1)? };
                 Some(self.hang(&order, before, value, me))
             }
 
+            // ANCHOR: beside on request to delete
             Edit::Delete { index } => {
                 let place = self.place(&order, index)?;
                 let id = order[place]?;
@@ -170,6 +172,7 @@ impl Fugue {
         }
     }
 
+    // ANCHOR: beside function hang
     /// Inserts a character after the one at the place `before`.
     fn hang(&mut self, order: &[Option<Id>], before: usize, value: char, me: NodeId) -> TreeChange {
         let id = (me, self.inserted);
@@ -185,6 +188,7 @@ impl Fugue {
     /// Applies a change that this node or another one has made.
     pub fn apply(&mut self, change: TreeChange) {
         match change {
+            // ANCHOR: beside on delivering Insert
             TreeChange::Insert { id, parent, side, value } => {
                 let parent = self.elements.entry(parent).or_default();
                 match side {
@@ -194,6 +198,7 @@ impl Fugue {
                 let inserted = Element { value: Some(value), ..Element::default() };
                 self.elements.insert(Some(id), inserted);
             }
+            // ANCHOR: beside on delivering Delete
             TreeChange::Delete { id } => {
                 self.elements.entry(Some(id)).and_modify(|element| element.value = None);
             }
@@ -208,6 +213,8 @@ impl Fugue {
         (0..order.len()).filter(is_visible).nth(index)
     }
 
+    // ANCHOR: order
+    // ANCHOR: beside function order
     /// Returns the names of all characters in order, by reading the tree from left to right.
     fn order(&self) -> Vec<Option<Id>> {
         let mut order = Vec::new();
@@ -225,4 +232,5 @@ impl Fugue {
         }
         order
     }
+    // ANCHOR_END: order
 }

@@ -88,8 +88,10 @@ impl<K: Value + Ord, V: Value> Layer for MultiValueMap<K, V> {
     // ANCHOR: handlers
     fn on_request(&mut self, request: MapRequest<K, V>, ctx: &mut Context<Self>) {
         match request {
+            // ANCHOR: beside on request to read
             // A node reads its own copy.
             MapRequest::Read { key } => self.tell(key, ctx),
+            // ANCHOR: beside on request to write
             // A new value replaces all values that this node has for the key.
             MapRequest::Set { key, value } => {
                 self.clock += 1;
@@ -101,6 +103,7 @@ impl<K: Value + Ord, V: Value> Layer for MultiValueMap<K, V> {
         }
     }
 
+    // ANCHOR: beside on delivering Set
     /// The broadcast delivers an update of any node, including this one.
     fn on_receive(
         &mut self,

@@ -88,9 +88,11 @@ impl<K: Value + Ord, V: Value> Layer for OperationMap<K, V> {
     // ANCHOR: request
     fn on_request(&mut self, request: MapRequest<K, V>, ctx: &mut Context<Self>) {
         match request {
+            // ANCHOR: beside on request to read
             // A node reads its own copy.
             MapRequest::Read { key } => self.tell(key, ctx),
 
+            // ANCHOR: beside on request to write
             // It broadcasts each new value, with a timestamp that no other update has.
             MapRequest::Set { key, value } => {
                 self.clock += 1;
@@ -102,6 +104,7 @@ impl<K: Value + Ord, V: Value> Layer for OperationMap<K, V> {
     // ANCHOR_END: request
 
     // ANCHOR: receive
+    // ANCHOR: beside on delivering Set
     /// The broadcast delivers an update of any node, including this one.
     fn on_receive(
         &mut self,

@@ -75,6 +75,7 @@ impl<K: Ord, V> StateMap<K, V> {
 }
 
 // ANCHOR: merge
+// ANCHOR: beside function merge
 /// Merges two states: for each key, the value with the greater timestamp wins.
 pub fn merge<K: Ord, V>(one: Values<K, V>, other: Values<K, V>) -> Values<K, V> {
     let mut merged = one;
@@ -97,9 +98,11 @@ impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
     // ANCHOR: handlers
     fn on_request(&mut self, request: MapRequest<K, V>, ctx: &mut Context<Self>) {
         match request {
+            // ANCHOR: beside on request to read
             // A node reads its own copy.
             MapRequest::Read { key } => self.tell(key, ctx),
 
+            // ANCHOR: beside on request to write
             // It changes its own copy at once, and then broadcasts all of it.
             MapRequest::Set { key, value } => {
                 self.clock += 1;
@@ -111,6 +114,7 @@ impl<K: Value + Ord, V: Value> Layer for StateMap<K, V> {
         }
     }
 
+    // ANCHOR: beside on delivering other
     /// The state of a node arrives. It may be an old one, or one of this node itself.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<Values<K, V>>, ctx: &mut Context<Self>) {
         let before = self.values.clone();

@@ -126,6 +126,7 @@ impl Text {
         holding
     }
     // ANCHOR: read
+    // ANCHOR: beside on request to read
     /// Returns the text, without the two marks.
     pub fn text(&self) -> String {
         let without_marks = self.chars.iter().skip(1).take(self.chars.len() - 2);
@@ -148,6 +149,7 @@ impl Layer for Text {
     // ANCHOR: request
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         match edit {
+            // ANCHOR: beside on request to insert
             Edit::Insert { index, value } => {
                 let Some([before, after]) = self.neighbours(index) else { return };
                 // The tag is this node's name and a counter, so that no position is reused.
@@ -157,6 +159,7 @@ impl Layer for Text {
                 ctx.broadcast(TextChange::Insert(position, value));
             }
 
+            // ANCHOR: beside on request to delete
             Edit::Delete { index } => {
                 let Some([_, position]) = self.neighbours(index) else { return };
                 let is_end_mark = position == [(Fraction::one(), None)];
@@ -172,9 +175,11 @@ impl Layer for Text {
     /// The broadcast delivers a change of any node, including this one.
     fn on_receive(&mut self, Deliver { msg, .. }: Deliver<TextChange>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on delivering Insert
             TextChange::Insert(position, value) => {
                 self.chars.insert((position, value));
             }
+            // ANCHOR: beside on delivering Delete
             TextChange::Delete(position) => self.chars.retain(|(of, _)| *of != position),
         }
         ctx.indicate(Shows { text: self.text() });
@@ -196,6 +201,7 @@ impl Text {
     }
 
     // ANCHOR: tag
+    // ANCHOR: beside function new_tag
     /// Returns a tag that no other insertion has: this node's name and its count of insertions.
     fn new_tag(&mut self, me: NodeId) -> Inserted {
         let tag = Some((me, self.inserted));
@@ -206,6 +212,7 @@ impl Text {
 }
 
 // ANCHOR: between
+// ANCHOR: beside function between
 /// Returns a position between two others, for the insertion `new`.
 pub fn between(before: &Position, after: &Position, new: Inserted) -> Position {
     let same = before.iter().zip(after).take_while(|(one, other)| one == other).count();

@@ -107,6 +107,7 @@ impl Heartbeats {
     // ANCHOR_END: longest_silence
 
     // ANCHOR: helpers
+    // ANCHOR: beside function beat
     /// Sends a heartbeat to all other nodes.
     fn beat(&self, ctx: &mut Context<Self>) {
         for node in self.others(ctx.me) {
@@ -136,6 +137,7 @@ impl Layer for Heartbeats {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::PartiallySynchronous);
 
     // ANCHOR: start
+    // ANCHOR: beside on start
     /// The node starts: it sends heartbeats, and watches all other nodes.
     fn on_start(&mut self, ctx: &mut Context<Self>) {
         self.beat(ctx);
@@ -151,6 +153,7 @@ impl Layer for Heartbeats {
     }
 
     // ANCHOR: events
+    // ANCHOR: beside on receiving Heartbeat
     /// A heartbeat arrives, so its sender is alive.
     fn on_receive(
         &mut self,
@@ -167,7 +170,9 @@ impl Layer for Heartbeats {
     /// It is time for a heartbeat, or a node has been silent for too long.
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {
+            // ANCHOR: beside on timeout of Beat
             Timer::Beat => self.beat(ctx),
+            // ANCHOR: beside on timeout of Silence
             Timer::Silence(node) => {
                 self.suspected.insert(node);
                 ctx.indicate(Suspicion::Suspect(node));

@@ -85,6 +85,7 @@ impl OralMessages {
     }
 
     // ANCHOR: obtained
+    // ANCHOR: beside function obtained
     /// The plan that the last general of the path has stated, as general `me` believes.
     fn obtained(&self, me: NodeId, path: &[NodeId]) -> Plan {
         let told = self.heard.get(path).copied().unwrap_or(Plan::Retreat);
@@ -142,12 +143,14 @@ impl Layer for OralMessages {
         }
     }
 
+    // ANCHOR: beside on request to command
     /// The commander tells its plan to all others.
     fn on_request(&mut self, plan: Plan, ctx: &mut Context<Self>) {
         self.heard.insert(vec![ctx.me], plan);
         self.tell(&[ctx.me], plan, ctx);
     }
 
+    // ANCHOR: beside on receiving Report
     /// Notes a report. If a general says two things, the first one counts.
     fn on_receive(
         &mut self,
@@ -162,6 +165,7 @@ impl Layer for OralMessages {
     /// Passes on the messages of the round; decides after the last round.
     fn on_timeout(&mut self, RoundEnds(round): RoundEnds, ctx: &mut Context<Self>) {
         self.round = round + 1;
+        // ANCHOR: beside on timeout of round f
         if round > self.traitors {
             let plan = match ctx.me {
                 FIRST => self.heard.get(&vec![FIRST]).copied().unwrap_or(Plan::Retreat),
@@ -169,6 +173,7 @@ impl Layer for OralMessages {
             };
             return ctx.indicate(Decide(plan));
         }
+        // ANCHOR: beside on timeout of round r
         let news = self.heard.iter().filter(|(path, _)| path.len() as u32 == round);
         let me = ctx.me;
         for (path, &plan) in news.filter(|_| me != FIRST) {

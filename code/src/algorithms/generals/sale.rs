@@ -142,6 +142,7 @@ impl Trade {
 /// The shop receives an answer about an order.
 fn shop(phase: &mut Phase, word: Word, ctx: &mut Context<Trade>) {
     match (*phase, word) {
+        // ANCHOR: beside on receiving Paid
         (Phase::Charging { sold_out: false, .. }, Word::Paid(number)) => {
             *phase = Phase::Settled;
             ctx.cancel_timer(Ask(number));
@@ -151,6 +152,7 @@ fn shop(phase: &mut Phase, word: Word, ctx: &mut Context<Trade>) {
             *phase = Phase::Refunding;
             ask(number, *phase, ctx);
         }
+        // ANCHOR: beside on receiving NotPaid
         (Phase::Refunding, Word::NotPaid(number)) => {
             *phase = Phase::Settled;
             ctx.cancel_timer(Ask(number));
@@ -161,6 +163,7 @@ fn shop(phase: &mut Phase, word: Word, ctx: &mut Context<Trade>) {
     }
 }
 
+// ANCHOR: beside function ask
 /// The shop asks about an order, and sets a timer to ask again.
 fn ask(number: Number, phase: Phase, ctx: &mut Context<Trade>) {
     match phase {
@@ -176,6 +179,7 @@ fn ask(number: Number, phase: Phase, ctx: &mut Context<Trade>) {
 /// The payments service answers a question about an order.
 fn payments(here: &mut BTreeMap<Number, bool>, word: Word, ctx: &mut Context<Trade>) {
     match word {
+        // ANCHOR: beside on receiving Charge
         Word::Charge(number) => {
             if !here.contains_key(&number) {
                 ctx.indicate(Done::Charged(number));
@@ -183,6 +187,7 @@ fn payments(here: &mut BTreeMap<Number, bool>, word: Word, ctx: &mut Context<Tra
             let paid = *here.entry(number).or_insert(true);
             ctx.send(SHOP, if paid { Word::Paid(number) } else { Word::NotPaid(number) });
         }
+        // ANCHOR: beside on receiving Refund
         Word::Refund(number) => {
             // Even if nothing was charged: the charge may still be in flight.
             if here.insert(number, false) == Some(true) {
@@ -204,6 +209,7 @@ impl Layer for Trade {
         Model { links: Links::FairLoss, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
     // ANCHOR: order
+    // ANCHOR: beside on request to sell
     /// A customer orders at the shop.
     fn on_request(&mut self, Order { number, sold_out }: Order, ctx: &mut Context<Self>) {
         if let Trade::Shop(orders) = self {
@@ -231,6 +237,7 @@ impl Layer for Trade {
     }
 
     // ANCHOR: timeout
+    // ANCHOR: beside on timeout of Ask
     /// No answer for too long: ask again, or give the order up.
     fn on_timeout(&mut self, Ask(number): Ask, ctx: &mut Context<Self>) {
         let Trade::Shop(orders) = self else { return };

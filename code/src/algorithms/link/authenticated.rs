@@ -130,6 +130,7 @@ impl<M: Value + Serialize> Layer for Authenticated<M> {
         Model { links: Links::Arbitrary, nodes: Nodes::CrashStop, timing: Timing::Asynchronous };
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to send
     /// Numbers a message, seals it and sends it. Panics if it cannot be sealed.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
         self.last_sent[to] += 1;
@@ -141,6 +142,7 @@ impl<M: Value + Serialize> Layer for Authenticated<M> {
         ctx.send(to, Sealed { number, seal, msg });
     }
 
+    // ANCHOR: beside on receiving Sealed
     /// Checks a message that claims to come from `from`, and delivers it if it is genuine and new.
     fn on_receive(
         &mut self,

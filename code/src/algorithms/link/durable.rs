@@ -146,6 +146,7 @@ impl<M: Value> DurableFifo<M> {
     }
 
     // ANCHOR: data
+    // ANCHOR: beside on receiving Data
     /// A numbered message arrives: delivers every message whose turn has come, and
     /// confirms the last number that is stored.
     fn on_data(&mut self, from: NodeId, number: SeqNo, msg: M, ctx: &mut Context<Self>) {
@@ -164,6 +165,7 @@ impl<M: Value> DurableFifo<M> {
         ctx.send(from, Packet::Confirm(last));
     }
 
+    // ANCHOR: beside on receiving Data
     /// Delivers messages to the application, and stores the number of the last one before
     /// or afterwards.
     fn deliver_and_store(
@@ -186,6 +188,7 @@ impl<M: Value> DurableFifo<M> {
     // ANCHOR_END: data
 
     // ANCHOR: confirm
+    // ANCHOR: beside on receiving Confirm
     /// The receiver has confirmed everything up to `number`, so this node can delete it.
     fn on_confirm(&mut self, from: NodeId, number: SeqNo, ctx: &mut Context<Self>) {
         if self.kept.first_unconfirmed(from).is_some_and(|first| first <= number) {
@@ -193,6 +196,7 @@ impl<M: Value> DurableFifo<M> {
         }
     }
 
+    // ANCHOR: beside function send_unconfirmed
     /// Sends all messages again that the other node has not confirmed.
     fn send_unconfirmed(&self, to: NodeId, ctx: &mut Context<Self>) {
         for (&(_, number), msg) in self.kept.unconfirmed.range((to, 0)..=(to, SeqNo::MAX)) {
@@ -210,6 +214,7 @@ impl<M: Value> Layer for DurableFifo<M> {
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to send
     /// The application sends a message.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
         let number = self.kept.last_sent(to) + 1;
@@ -235,6 +240,7 @@ impl<M: Value> Layer for DurableFifo<M> {
     // ANCHOR_END: handlers
 
     // ANCHOR: recovery
+    // ANCHOR: beside on recovery
     /// The node recovers with the state that it had stored.
     fn on_recovery(fresh: Self, kept: DurableFifoState<M>, ctx: &mut Context<Self>) -> Self {
         let (node, me) = (DurableFifo { kept, ..fresh }, ctx.me);

@@ -74,6 +74,7 @@ impl<M: Value> Layer for Fifo<M> {
     // ANCHOR_END: layer
 
     // ANCHOR: request
+    // ANCHOR: beside on request to send
     /// The application sends a message.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
         self.last_sent[to] += 1;
@@ -82,6 +83,7 @@ impl<M: Value> Layer for Fifo<M> {
     // ANCHOR_END: request
 
     // ANCHOR: receive
+    // ANCHOR: beside on receiving (msg, number)
     /// The link below delivers a numbered message.
     fn on_receive(
         &mut self,

@@ -212,6 +212,7 @@ impl<M> Outgoing<M> {
 
 impl Incoming {
     // ANCHOR: is_new
+    // ANCHOR: beside function is_new
     /// Whether the message with this number is new; remembers it from now on.
     fn is_new(&mut self, incarnation: u64, base: SeqNo, number: SeqNo) -> bool {
         if incarnation < self.incarnation {
@@ -240,6 +241,7 @@ impl<M: Value> Layer for Retransmit<M> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to send
     /// The layer above asks to send a message.
     fn on_request(&mut self, SendTo { to, msg }: SendTo<M>, ctx: &mut Context<Self>) {
         self.outgoing[to].waiting.push_back(msg);
@@ -253,6 +255,7 @@ impl<M: Value> Layer for Retransmit<M> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
+            // ANCHOR: beside on receiving Data
             Packet::Data { incarnation, base, number, msg } => {
                 if self.incoming[from].is_new(incarnation, base, number) {
                     ctx.deliver(from, msg);
@@ -261,6 +264,7 @@ impl<M: Value> Layer for Retransmit<M> {
                 // lost.
                 ctx.send(from, Packet::Ack { incarnation, number });
             }
+            // ANCHOR: beside on receiving Ack
             Packet::Ack { incarnation, number } if incarnation == self.incarnation => {
                 self.outgoing[from].unacknowledged.remove(&number);
                 if self.outgoing[from].unacknowledged.is_empty() {
@@ -273,6 +277,7 @@ impl<M: Value> Layer for Retransmit<M> {
         }
     }
 
+    // ANCHOR: beside on timeout of Resend
     /// An acknowledgement is late: sends all unacknowledged messages again.
     fn on_timeout(&mut self, Resend(to): Resend, ctx: &mut Context<Self>) {
         let (incarnation, base) = (self.incarnation, self.outgoing[to].base());
@@ -284,6 +289,7 @@ impl<M: Value> Layer for Retransmit<M> {
     // ANCHOR_END: handlers
 
     // ANCHOR: recovery
+    // ANCHOR: beside on recovery
     /// Starts a new incarnation, and stores this fact before any packet leaves.
     fn on_recovery(fresh: Self, restarts: Restarts, ctx: &mut Context<Self>) -> Self {
         ctx.store(Restarted);

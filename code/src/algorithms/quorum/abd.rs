@@ -168,6 +168,7 @@ impl<V: Value> Abd<V> {
     }
 
     // ANCHOR: answer
+    // ANCHOR: beside on receiving Answer
     /// Phase 1 of a get: a replica has answered. A majority of answers is enough to go on.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
         let enough = self.majority();
@@ -192,6 +193,7 @@ impl<V: Value> Abd<V> {
     // ANCHOR_END: answer
 
     // ANCHOR: on_ok
+    // ANCHOR: beside on receiving Ok
     /// A replica has acknowledged a value: the operation ends when a majority has it.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let enough = self.majority();
@@ -212,6 +214,7 @@ impl<V: Value> Abd<V> {
     }
 
     // ANCHOR: ask
+    // ANCHOR: beside function ask
     /// Sends the operation's question or value to all replicas that have not answered yet.
     fn ask(&self, op: OpId, ctx: &mut Context<Self>) {
         let Some(phase) = self.phases.get(&op) else { return };
@@ -235,6 +238,7 @@ impl<V: Value> Abd<V> {
     }
 
     // ANCHOR: on_set
+    // ANCHOR: beside on receiving Set
     /// At a replica: a client sets a register, or writes back the value that it has read.
     fn on_set(
         &mut self,
@@ -260,6 +264,7 @@ impl<V: Value> Layer for Abd<V> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
     // ANCHOR: request
+    // ANCHOR: beside on request to perform
     /// The application sets a register or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let phase = match call {
@@ -284,6 +289,7 @@ impl<V: Value> Layer for Abd<V> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
+            // ANCHOR: beside on receiving Get
             Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.replica.read(key))),
             Packet::Set(op, key, pair) => self.on_set(from, op, (key, pair), ctx),
             Packet::Answer(op, pair) => self.on_answer(from, op, pair, ctx),

@@ -105,6 +105,7 @@ impl<V: Value> AbdMultiWriter<V> {
     }
 
     // ANCHOR: answer
+    // ANCHOR: beside on receiving Answer
     /// Phase 1 of gets and sets: a replica has answered. A majority of answers is enough to go on.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
         let enough = self.majority();
@@ -125,6 +126,7 @@ impl<V: Value> AbdMultiWriter<V> {
         }
     }
 
+    // ANCHOR: beside function write_after
     /// Phase 2 of a set: writes the value with an unused timestamp that is greater than `stamp`.
     fn write_after(
         &mut self,
@@ -212,6 +214,7 @@ impl<V: Value> Layer for AbdMultiWriter<V> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
     // ANCHOR: request
+    // ANCHOR: beside on request to perform
     /// The application sets a register or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         self.phases.insert(op, Phase::Reading { call, answers: BTreeMap::new() });

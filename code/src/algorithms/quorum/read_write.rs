@@ -181,6 +181,7 @@ impl<V: Value> Quorum<V> {
     }
 
     // ANCHOR: ok
+    // ANCHOR: beside on receiving Ok
     /// A replica has acknowledged a set, which ends if enough of them have.
     fn on_ok(&mut self, from: NodeId, op: OpId, ctx: &mut Context<Self>) {
         let Some(Phase::Writing { have_it, .. }) = self.phases.get_mut(&op) else { return };
@@ -192,6 +193,7 @@ impl<V: Value> Quorum<V> {
     // ANCHOR_END: ok
 
     // ANCHOR: answer
+    // ANCHOR: beside on receiving Answer
     /// A replica has answered a get, which ends if enough of them have.
     fn on_answer(&mut self, from: NodeId, op: OpId, pair: Stamped<V>, ctx: &mut Context<Self>) {
         let Some(Phase::Reading { key, answers }) = self.phases.get_mut(&op) else { return };
@@ -214,6 +216,7 @@ impl<V: Value> Quorum<V> {
     // ANCHOR_END: answer
 
     // ANCHOR: repair
+    // ANCHOR: beside function repair
     /// Read repair: sends the newest value to every replica that has not answered with it.
     fn repair(
         &self,
@@ -232,6 +235,7 @@ impl<V: Value> Quorum<V> {
     // ANCHOR_END: repair
 
     // ANCHOR: ask
+    // ANCHOR: beside function ask
     /// Asks all replicas that have not answered this operation yet.
     fn ask(&self, op: OpId, ctx: &mut Context<Self>) {
         let Some(phase) = self.phases.get(&op) else { return };
@@ -258,6 +262,7 @@ impl<V: Value> Quorum<V> {
     }
 
     // ANCHOR: replica
+    // ANCHOR: beside on receiving Set
     /// A replica stores a value if it is newer than its own, and acknowledges it in any case.
     fn on_set(
         &mut self,
@@ -283,6 +288,7 @@ impl<V: Value> Layer for Quorum<V> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
     // ANCHOR: request
+    // ANCHOR: beside on request to perform
     /// The application sets a register, or gets its value.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let phase = match call {
@@ -308,6 +314,7 @@ impl<V: Value> Layer for Quorum<V> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
+            // ANCHOR: beside on receiving Get
             Packet::Get(op, key) => ctx.send(from, Packet::Answer(op, self.replica.read(key))),
             Packet::Set(op, key, pair) => self.on_set(from, op, (key, pair), ctx),
             Packet::Answer(op, pair) => self.on_answer(from, op, pair, ctx),

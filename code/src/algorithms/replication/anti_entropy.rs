@@ -129,6 +129,7 @@ impl<K: Value + Ord, R: Register> AntiEntropy<K, R> {
     }
 
     // ANCHOR: merge
+    // ANCHOR: beside on receiving Write
     /// Merges a record with the stored one, and stores the result if it differs.
     fn merge(&mut self, key: K, other: &R, ctx: &mut Context<Self>) {
         let own = self.records.get(&key).cloned().unwrap_or_default();
@@ -147,6 +148,7 @@ impl<K: Value + Ord, R: Register> AntiEntropy<K, R> {
     // ANCHOR_END: merge
 
     // ANCHOR: compare
+    // ANCHOR: beside on receiving Hashes
     /// Compares the hashes of another replica with its own, and looks into parts that differ.
     fn on_hashes(&mut self, from: NodeId, part: &Part, theirs: &[u64], ctx: &mut Context<Self>) {
         for ((part, own), theirs) in part.parts().zip(self.records.hashes_in(part)).zip(theirs) {
@@ -163,12 +165,14 @@ impl<K: Value + Ord, R: Register> AntiEntropy<K, R> {
         }
     }
 
+    // ANCHOR: beside function send_hashes
     /// Sends the hashes of the 16 smaller parts of a part.
     fn send_hashes(&mut self, to: NodeId, part: Part, ctx: &mut Context<Self>) {
         let hashes = self.records.hashes_in(&part);
         ctx.send(to, Packet::Hashes(part, hashes));
     }
 
+    // ANCHOR: beside on receiving Ours
     /// Merges the records of another replica, and answers with its own where they differ.
     fn on_ours(
         &mut self,
@@ -198,20 +202,25 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
+    // ANCHOR: start
+    // ANCHOR: beside on start
     fn on_start(&mut self, ctx: &mut Context<Self>) {
         if self.every > 0 && self.replicas.contains(&ctx.me) {
             ctx.set_timer(Compare, self.every..2 * self.every);
         }
     }
+    // ANCHOR_END: start
 
     // ANCHOR: request
     /// The application reads a key, or writes it. A write is sent once to all replicas.
     fn on_request(&mut self, request: MapRequest<K, Option<R::Written>>, ctx: &mut Context<Self>) {
         match request {
+            // ANCHOR: beside on request to read
             MapRequest::Read { key } => {
                 let values = self.records.get(&key).map_or_default(Register::values);
                 ctx.indicate(Holds { key, values });
             }
+            // ANCHOR: beside on request to write
             MapRequest::Set { key, value } => {
                 let own = self.records.get(&key).cloned().unwrap_or_default();
                 let record = own.write(ctx.me, ctx.clock().latest, value);
@@ -237,6 +246,7 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
             Packet::Write(key, record) => self.merge(key, &record, ctx),
             Packet::Hashes(part, hashes) => self.on_hashes(from, &part, &hashes, ctx),
             Packet::Ours(part, records) => self.on_ours(from, (part, records), ctx),
+            // ANCHOR: beside on receiving Theirs
             Packet::Theirs(records) => {
                 for (key, record) in records {
                     self.merge(key, &record, ctx);
@@ -245,6 +255,8 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
         }
     }
 
+    // ANCHOR: timeout
+    // ANCHOR: beside on timeout of Compare
     /// It is time to compare: sends its hashes to any other replica.
     fn on_timeout(&mut self, Compare: Compare, ctx: &mut Context<Self>) {
         let me = ctx.me;
@@ -255,6 +267,7 @@ impl<K: Value + Ord, R: Register> Layer for AntiEntropy<K, R> {
         }
         ctx.set_timer(Compare, self.every..2 * self.every);
     }
+    // ANCHOR_END: timeout
     // ANCHOR_END: events
 
     /// The records on disk replace those that it held at first.

@@ -66,11 +66,13 @@ impl<V: Value> Layer for CompareAndSwap<V> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to perform
     /// The application asks for an operation, and the node broadcasts it.
     fn on_request(&mut self, Invoke { op, call }: Invoke<SwapOp<V>>, ctx: &mut Context<Self>) {
         ctx.broadcast((op, call));
     }
 
+    // ANCHOR: beside on delivering (op, call)
     /// Every replica carries out the operation. The one that was asked for it returns the result.
     fn on_receive(
         &mut self,

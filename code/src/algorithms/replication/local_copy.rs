@@ -79,6 +79,7 @@ impl<V: Value> LocalCopy<V> {
     }
 
     // ANCHOR: take_over
+    // ANCHOR: beside function adopt
     /// Adopts a write, unless the copy has one with a greater timestamp.
     fn adopt(&mut self, Update { key, stamp, value }: Update<V>) {
         self.time = self.time.max(stamp.0);
@@ -100,9 +101,11 @@ impl<V: Value> Layer for LocalCopy<V> {
     /// Answers from this node's copy at once. A set is also sent to the other nodes.
     fn on_request(&mut self, Invoke { op, call }: Invoke<RegisterOp<V>>, ctx: &mut Context<Self>) {
         let result = match call {
+            // ANCHOR: beside on request to read
             RegisterOp::Get(key) => {
                 RegisterResult::Got(self.copy.get(&key).map(|(_, value)| value.clone()))
             }
+            // ANCHOR: beside on request to write
             RegisterOp::Set(key, value) => {
                 self.time += 1;
                 let update = Update { key, stamp: (self.time, ctx.me), value };
@@ -117,6 +120,7 @@ impl<V: Value> Layer for LocalCopy<V> {
         ctx.indicate(Return { op, result });
     }
 
+    // ANCHOR: beside on receiving Update
     /// A write of another node arrives.
     fn on_receive(
         &mut self,

@@ -96,6 +96,7 @@ impl Layer for PrimaryBackup {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to run
     /// A client sends its transaction to the leader.
     fn on_request(&mut self, work: Work, ctx: &mut Context<Self>) {
         ctx.send(self.leader, Packet::Begin(work));
@@ -104,15 +105,19 @@ impl Layer for PrimaryBackup {
     /// A transaction begins at the leader, commits at a follower, or is done at its client.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
         match msg {
+            // ANCHOR: beside on receiving Begin
             Packet::Begin(work) => {
                 ctx.set_timer(work.name, work.takes..work.takes + 1);
                 self.executing.insert(work.name, (from, work));
             }
+            // ANCHOR: beside on receiving Commit
             Packet::Commit(name, written) => self.commit(name, written, ctx),
+            // ANCHOR: beside on receiving Ok
             Packet::Ok(name) => ctx.indicate(DatabaseEvent::Done(name)),
         }
     }
 
+    // ANCHOR: beside on completion of the transaction
     /// At the leader a transaction is finished: it commits, here and then at the followers.
     fn on_timeout(&mut self, name: u32, ctx: &mut Context<Self>) {
         let Some((client, work)) = self.executing.remove(&name) else { return };

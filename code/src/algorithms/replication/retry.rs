@@ -136,6 +136,7 @@ impl Retry {
     }
 
     // ANCHOR: send
+    // ANCHOR: beside on timeout of number
     /// Sends a request to all servers that have not acknowledged it.
     fn send(&self, number: u64, ctx: &mut Context<Self>) {
         let Some((act, servers)) = self.kept.open.get(&number) else { return };
@@ -149,6 +150,7 @@ impl Retry {
     // ANCHOR_END: send
 
     // ANCHOR: serve
+    // ANCHOR: beside on receiving Request
     /// A server carries out a request unless it has done so before, and acknowledges it.
     fn serve(&mut self, from: NodeId, number: u64, act: Act, ctx: &mut Context<Self>) {
         let seen = self.kept.seen.contains(&(from, number));
@@ -172,6 +174,8 @@ impl Layer for Retry {
     const MODEL: Model =
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
+    // ANCHOR: request
+    // ANCHOR: beside on request to perform
     /// The application has a request, which gets a number.
     fn on_request(&mut self, act: Act, ctx: &mut Context<Self>) {
         let number = self.kept.requests + 1;
@@ -180,17 +184,21 @@ impl Layer for Retry {
         ctx.indicate(LikesEvent::Asked(number));
         self.send(number, ctx);
     }
+    // ANCHOR_END: request
 
     /// A packet arrives, at a server, at a client or at a watcher.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
         match msg {
             Packet::Request(number, act) => self.serve(from, number, act, ctx),
+            // ANCHOR: on_ack
+            // ANCHOR: beside on receiving Ack
             Packet::Ack(number) => {
                 self.store(RetryWrite::Acknowledged(number, from), ctx);
                 if !self.kept.open.contains_key(&number) {
                     ctx.cancel_timer(number);
                 }
             }
+            // ANCHOR_END: on_ack
             Packet::Current(post) => ctx.indicate(LikesEvent::Sees(post)),
         }
     }

@@ -66,11 +66,13 @@ impl<S: Machine> Layer for StateMachine<S> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to perform
     /// The application asks for an update: broadcasts it to all replicas, this one included.
     fn on_request(&mut self, Perform(update): Perform<S::Update>, ctx: &mut Context<Self>) {
         ctx.broadcast(update);
     }
 
+    // ANCHOR: beside on delivering update
     /// An update comes, perhaps one of this node's own: now it is done.
     fn on_receive(
         &mut self,

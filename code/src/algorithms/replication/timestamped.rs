@@ -66,10 +66,12 @@ pub struct LastWriterWins<V> {
 
 impl<V: Value + Ord> Register for LastWriterWins<V> {
     type Written = V;
+    // ANCHOR: beside function write
     fn write(&self, me: NodeId, _: Time, value: Option<V>) -> Self {
         LastWriterWins { stamp: (self.stamp.0 + 1, me), value }
     }
 
+    // ANCHOR: beside function merge
     fn merge(&self, other: &Self) -> Self {
         if other.stamp > self.stamp { other.clone() } else { self.clone() }
     }
@@ -100,6 +102,7 @@ pub struct MultiValue<V> {
 
 impl<V: Value + Ord> Register for MultiValue<V> {
     type Written = V;
+    // ANCHOR: beside function write
     fn write(&self, me: NodeId, _: Time, value: Option<V>) -> Self {
         let mut vector = Vector::new();
         for seen in self.siblings.keys() {
@@ -111,6 +114,7 @@ impl<V: Value + Ord> Register for MultiValue<V> {
         MultiValue { siblings: [(vector, value)].into() }
     }
 
+    // ANCHOR: beside function merge
     fn merge(&self, other: &Self) -> Self {
         let mut siblings = self.siblings.clone();
         siblings.extend(other.siblings.clone());

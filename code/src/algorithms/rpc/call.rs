@@ -167,6 +167,7 @@ impl<C: Value, T: Value> Rpc<C, T> {
         }
     }
 
+    // ANCHOR: beside function try_once
     /// Sends the request of the current call.
     fn try_once(&mut self, ctx: &mut Context<Self>) {
         if let Some((Call { to, args, .. }, tried)) = &mut self.pending {
@@ -179,6 +180,7 @@ impl<C: Value, T: Value> Rpc<C, T> {
         }
     }
 
+    // ANCHOR: beside function finish
     /// Ends the current call with this result, and begins the next one.
     fn finish(&mut self, result: Result<T, Failure>, ctx: &mut Context<Self>) {
         if let Some((Call { op, .. }, _)) = self.pending.take() {
@@ -199,6 +201,7 @@ impl<C: Value, T: Value> Layer for Rpc<C, T> {
         Model { links: Links::FairLoss, nodes: Nodes::CrashRecovery, timing: Timing::Asynchronous };
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to call
     /// The layer above makes a call (at the client), or has a result (at the server).
     fn on_request(&mut self, request: Exchange<C, T>, ctx: &mut Context<Self>) {
         match request {
@@ -219,10 +222,12 @@ impl<C: Value, T: Value> Layer for Rpc<C, T> {
         ctx: &mut Context<Self>,
     ) {
         match packet {
+            // ANCHOR: beside on receiving Request
             Packet::Request { incarnation, number, args } => {
                 let caller = Caller { client: from, incarnation, number };
                 ctx.indicate(Exchanged::Called { caller, args });
             }
+            // ANCHOR: beside on receiving Response
             Packet::Response { incarnation, number, result } => {
                 // Any other response is late, because its call has already ended.
                 if (incarnation, number) == (self.incarnation, self.number) {
@@ -232,6 +237,7 @@ impl<C: Value, T: Value> Layer for Rpc<C, T> {
         }
     }
 
+    // ANCHOR: beside on timeout of Retry
     /// No response has arrived in time: the client gives up, or tries again.
     fn on_timeout(&mut self, Retry: Retry, ctx: &mut Context<Self>) {
         match self.pending {
@@ -244,6 +250,7 @@ impl<C: Value, T: Value> Layer for Rpc<C, T> {
     // ANCHOR_END: handlers
 
     // ANCHOR: recovery
+    // ANCHOR: beside on recovery
     /// The client recovers: it begins a new incarnation, and stores that before it sends anything.
     fn on_recovery(fresh: Self, restarts: Restarts, ctx: &mut Context<Self>) -> Self {
         ctx.store(Restarted);

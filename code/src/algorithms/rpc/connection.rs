@@ -112,6 +112,7 @@ impl<P: Procedure> Connection<P> {
     }
 
     // ANCHOR: respond
+    // ANCHOR: beside function respond_in_order
     /// Responds to a client's finished jobs, up to its oldest unfinished one.
     fn respond_in_order(&mut self, client: NodeId, ctx: &mut Context<Self>) {
         let mut ready = Vec::new();
@@ -126,6 +127,7 @@ impl<P: Procedure> Connection<P> {
         }
     }
 
+    // ANCHOR: beside function respond(job)
     /// Sends the result of a finished job, and forgets the job.
     fn respond(&mut self, id: u64, ctx: &mut Context<Self>) {
         if let Some(Job { client, number, result: Some(result), .. }) = self.jobs.remove(&id) {
@@ -135,6 +137,7 @@ impl<P: Procedure> Connection<P> {
     // ANCHOR_END: respond
 
     // ANCHOR: response
+    // ANCHOR: beside on receiving Response
     /// A response arrives at the client.
     fn on_response(
         &mut self,
@@ -162,6 +165,7 @@ impl<P: Procedure> Layer for Connection<P> {
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
     // ANCHOR: handlers
+    // ANCHOR: beside on request to call
     /// The application of the client makes a call.
     fn on_request(&mut self, Call { op, to, args }: Call<P::Args>, ctx: &mut Context<Self>) {
         self.last_request += 1;
@@ -178,6 +182,7 @@ impl<P: Procedure> Layer for Connection<P> {
         ctx: &mut Context<Self>,
     ) {
         match msg {
+            // ANCHOR: beside on receiving Request
             Message::Request(number, args) => {
                 let takes = self.procedure.takes(&args);
                 self.last_job += 1;
@@ -190,6 +195,7 @@ impl<P: Procedure> Layer for Connection<P> {
     // ANCHOR_END: handlers
 
     // ANCHOR: finish
+    // ANCHOR: beside on finishing a job
     /// The server has finished the work for a request.
     fn on_timeout(&mut self, Work(id): Work, ctx: &mut Context<Self>) {
         if let Some(job) = self.jobs.get_mut(&id) {

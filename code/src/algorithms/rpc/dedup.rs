@@ -109,6 +109,7 @@ impl<C: Value, T: Value> Dedup<C, T> {
     }
 
     // ANCHOR: called
+    // ANCHOR: beside on receiving Request
     /// A request arrives, perhaps not for the first time.
     fn on_called(&mut self, caller: Caller, args: C, ctx: &mut Context<Self>) {
         let last = self.table.last.get(&caller.client).copied();
@@ -124,6 +125,7 @@ impl<C: Value, T: Value> Dedup<C, T> {
     // ANCHOR_END: called
 
     // ANCHOR: done
+    // ANCHOR: beside on finishing the call
     /// The work is done: the server stores the result, and then answers.
     fn on_done(&mut self, caller: Caller, result: Result<T, Failure>, ctx: &mut Context<Self>) {
         self.running.remove(&caller);

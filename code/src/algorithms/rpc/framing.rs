@@ -51,6 +51,7 @@ pub const LONGEST: usize = 1 << 20;
 /// The number of bytes in which a frame gives the length of its message.
 const HEADER: usize = 4;
 
+// ANCHOR: beside on request to send
 /// Puts a message into a frame. `None` if it is longer than [`LONGEST`].
 pub fn frame(message: &[u8]) -> Option<Vec<u8>> {
     let length = u32::try_from(message.len()).ok().filter(|_| message.len() <= LONGEST)?;
@@ -66,6 +67,7 @@ pub struct Decoder {
 }
 
 impl Decoder {
+    // ANCHOR: beside on receiving a piece
     /// Takes the next piece of the stream, however it was cut.
     pub fn push(&mut self, piece: &[u8]) {
         self.bytes.extend_from_slice(piece);

@@ -110,6 +110,7 @@ where
     F: Format<P::Args> + Format<P::Result>,
 {
     // ANCHOR: called
+    // ANCHOR: beside on receiving (name, args)
     /// Server stub: unmarshals the arguments, and starts the work, which a timer simulates.
     fn on_called(&mut self, caller: Caller, args: &MarshalledArgs<P, F>, ctx: &mut Context<Self>) {
         match F::unmarshal(args) {
@@ -128,6 +129,7 @@ where
     // ANCHOR_END: called
 
     // ANCHOR: returned
+    // ANCHOR: beside on receiving the result
     /// Client stub: unmarshals the result, and returns it to the application.
     fn on_return(
         op: OpId,
@@ -160,6 +162,7 @@ where
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
     // ANCHOR: call
+    // ANCHOR: beside on request to call
     /// Client stub: marshals the arguments in the format `F`, and sends them.
     fn on_request(&mut self, Call { op, to, args }: Call<P::Args>, ctx: &mut Context<Self>) {
         ctx.request(Exchange::Call(Call { op, to, args: F::marshal(&args) }));
@@ -179,6 +182,7 @@ where
     }
 
     // ANCHOR: work
+    // ANCHOR: beside on that function
     /// Server stub: the work is done, so it replies with the marshalled result.
     fn on_timeout(&mut self, Work(job): Work, ctx: &mut Context<Self>) {
         if let Some((caller, args)) = self.jobs.remove(&job) {

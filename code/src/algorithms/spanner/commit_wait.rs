@@ -161,6 +161,7 @@ impl CommitWait {
     }
 
     // ANCHOR: update
+    // ANCHOR: beside when
     /// Gives a timestamp to the update that holds the lock, and waits until that time has passed.
     fn start_commit_wait(&mut self, update: Update, ctx: &mut Context<Self>) {
         let Reading { earliest, latest, .. } = ctx.clock();
@@ -170,12 +171,14 @@ impl CommitWait {
         Self::wait_out(at - earliest, ctx);
     }
 
+    // ANCHOR: beside function take_timestamp
     /// Returns `latest`, or the next unused timestamp if this node has already got that far.
     fn take_timestamp(&mut self, latest: Time) -> Time {
         self.last = latest.max(self.last + 1);
         self.last
     }
 
+    // ANCHOR: beside function wait_out
     /// Sets the timer for a tick more than `width`, plus 0.1% in case the timer runs fast.
     fn wait_out(width: Time, ctx: &mut Context<Self>) {
         let wait = width + 1;
@@ -183,6 +186,7 @@ impl CommitWait {
         ctx.set_timer(Waited, wait..wait + 1);
     }
 
+    // ANCHOR: beside on timeout of Waited
     /// Commits the update when the wait is over: its writes become visible.
     fn commit(&mut self, ctx: &mut Context<Self>) {
         let Some((update, at, read)) = self.committing.take() else { return };
@@ -193,6 +197,7 @@ impl CommitWait {
     // ANCHOR_END: update
 
     // ANCHOR: read
+    // ANCHOR: beside on receiving Read
     /// Answers a snapshot's question for the values of some keys at the time `question.at`.
     fn on_read(&mut self, reader: NodeId, question: Question, ctx: &mut Context<Self>) {
         // Rule 1: later updates get greater timestamps.
@@ -206,6 +211,7 @@ impl CommitWait {
         ctx.send(reader, Packet::Answer(question.op, values));
     }
 
+    // ANCHOR: beside function release_lock
     /// Resumes the reads that have waited for a commit, and then starts the next update.
     fn release_lock(&mut self, ctx: &mut Context<Self>) {
         for (reader, question) in std::mem::take(&mut self.parked) {
@@ -225,6 +231,7 @@ impl CommitWait {
     }
 
     // ANCHOR: snapshot
+    // ANCHOR: beside on request op
     /// A client asks for a snapshot, of the present if it names no other time.
     fn snapshot(
         &mut self,
@@ -250,6 +257,7 @@ impl CommitWait {
         self.on_answer(op, Read::new(), ctx); // A snapshot without keys is already complete.
     }
 
+    // ANCHOR: beside on receiving Answer
     /// A node has answered. The snapshot is complete when all keys have a value.
     fn on_answer(&mut self, op: OpId, values: Read, ctx: &mut Context<Self>) {
         let Some((_, read, how_many)) = self.reading.get_mut(&op) else { return };

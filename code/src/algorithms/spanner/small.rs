@@ -156,6 +156,7 @@ fn conflict(one: &Part, other: &Part) -> bool {
 
 impl Replica {
     // ANCHOR: locks
+    // ANCHOR: beside on delivering Lock
     /// Takes the locks that a transaction needs away from younger transactions, unless these have
     /// already voted yes.
     fn wound(&mut self, tx: Age, part: &Part) -> Vec<Age> {
@@ -169,6 +170,7 @@ impl Replica {
         wounded
     }
 
+    // ANCHOR: beside function grant
     /// Grants locks to waiting transactions, the oldest first, and returns what each one reads.
     fn grant(&mut self) -> Vec<(Age, Read)> {
         let mut granted = Vec::new();
@@ -183,6 +185,7 @@ impl Replica {
         granted
     }
 
+    // ANCHOR: beside function must_wait
     /// Whether another transaction holds a lock that `tx` needs, or is older and waits for it.
     fn must_wait(&self, tx: Age, part: &Part) -> bool {
         self.parts.iter().any(|(&age, other)| {
@@ -193,6 +196,7 @@ impl Replica {
     // ANCHOR_END: locks
 
     // ANCHOR: commit
+    // ANCHOR: beside on delivering Prepare
     /// Phase 1: the shard votes yes with a timestamp, if the transaction still has its locks.
     fn prepare(&mut self, tx: Age, at: Time) -> Option<Time> {
         let part = self.parts.get_mut(&tx).filter(|part| part.state == State::Holds)?;
@@ -201,6 +205,7 @@ impl Replica {
         Some(self.last)
     }
 
+    // ANCHOR: beside on delivering End
     /// Phase 2: the writes become visible if the transaction commits. Its locks are released.
     fn end(&mut self, tx: Age, at: Option<Time>) {
         if let (Some(part), Some(at)) = (self.parts.remove(&tx), at) {
@@ -211,6 +216,7 @@ impl Replica {
     // ANCHOR_END: commit
 
     // ANCHOR: is_past
+    // ANCHOR: beside function is_past
     /// Whether all later writes of the key will have a timestamp greater than `at`.
     fn is_past(&self, at: Time, key: &Key) -> bool {
         let is_later = |part: &Part| match part.state {
@@ -257,6 +263,7 @@ impl SmallSpanner {
     }
 
     // ANCHOR: coordinator
+    // ANCHOR: beside on request op
     /// Two-phase locking: the update asks for all its locks.
     fn begin(
         &mut self,
@@ -281,6 +288,7 @@ impl SmallSpanner {
         self.updates.insert(tx, Update { shards, ..Update::default() });
     }
 
+    // ANCHOR: beside on Locked
     /// It has its locks at that shard. When it has all of them, phase 1: asks for votes.
     fn on_locked(&mut self, here: Shard, tx: Age, read: Read, ctx: &mut Context<Self>) {
         let Some(update) = self.updates.get_mut(&tx) else { return };
@@ -293,6 +301,7 @@ impl SmallSpanner {
     // ANCHOR_END: coordinator
 
     // ANCHOR: vote
+    // ANCHOR: beside on Vote
     /// A shard votes. After the last yes, the update gets a timestamp, and waits until it is past.
     fn on_vote(&mut self, here: Shard, tx: Age, vote: Option<Time>, ctx: &mut Context<Self>) {
         let Some(at) = vote else { return self.abort(tx, ctx) };
@@ -307,6 +316,7 @@ impl SmallSpanner {
         }
     }
 
+    // ANCHOR: beside on Ended
     /// The update has committed in a shard. It ends when it has committed in all its shards.
     fn on_end(&mut self, here: Shard, tx: Age, ctx: &mut Context<Self>) {
         let Some(update) = self.updates.get_mut(&tx) else { return };
@@ -318,6 +328,7 @@ impl SmallSpanner {
         }
     }
 
+    // ANCHOR: beside on Wounded
     /// A shard has taken the locks of an update away, so the update aborts in all shards.
     fn abort(&mut self, tx: Age, ctx: &mut Context<Self>) {
         if let Some(update) = self.updates.remove(&tx) {
@@ -328,6 +339,7 @@ impl SmallSpanner {
     // ANCHOR_END: vote
 
     // ANCHOR: snapshot
+    // ANCHOR: beside on request op
     /// Asks the shards of a snapshot to pass its time, once this time has come.
     fn snapshot(
         &mut self,
@@ -348,6 +360,7 @@ impl SmallSpanner {
         self.snapshots.insert(op, (at, keys));
     }
 
+    // ANCHOR: beside function answer
     /// Answers all snapshots whose time is past in all their shards.
     fn answer(&mut self, ctx: &mut Context<Self>) {
         let shards = &self.shards;
@@ -409,7 +422,10 @@ impl Layer for SmallSpanner {
                 replica.end(tx, at);
                 self.on_end(here, tx, ctx);
             }
+            // ANCHOR: pass
+            // ANCHOR: beside on delivering Pass
             Command::Pass(at) => replica.last = replica.last.max(at),
+            // ANCHOR_END: pass
         }
         for (tx, read) in self.shards.entry(here).or_default().grant() {
             self.on_locked(here, tx, read, ctx);

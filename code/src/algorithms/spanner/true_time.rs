@@ -93,6 +93,7 @@ impl TrueTime {
         TrueTime { server, set: None }
     }
 
+    // ANCHOR: beside function now
     /// Returns the interval at a monotonic time. It grows until the next answer.
     pub fn now(&self, monotonic: Time) -> Reading {
         let Some((Reading { earliest, latest, .. }, set)) = self.set else {
@@ -107,6 +108,7 @@ impl TrueTime {
         }
     }
 
+    // ANCHOR: beside on receiving Answer
     /// Takes over an answer. It was sent at an unknown time since the question, `asked`.
     fn on_answer(&mut self, told: Reading, asked: Time, monotonic: Time) {
         let way = (monotonic - asked) + error(monotonic - asked);
@@ -115,12 +117,15 @@ impl TrueTime {
     }
     // ANCHOR_END: true_time
 
+    // ANCHOR: ask
+    // ANCHOR: beside on start
     fn ask(&self, ctx: &mut Context<Self>) {
         if let Some(server) = self.server {
             ctx.send(server, Packet::Ask(ctx.clock().monotonic));
             ctx.set_timer(Ask, EVERY..EVERY + 1);
         }
     }
+    // ANCHOR_END: ask
 }
 
 /// The messages between a node and its time server.
@@ -152,12 +157,15 @@ impl Layer for TrueTime {
         ctx.indicate(if self.server.is_some() { self.now(own.monotonic) } else { own });
     }
 
+    // ANCHOR: receive
+    // ANCHOR: beside on receiving Ask
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet>, ctx: &mut Context<Self>) {
         match msg {
             Packet::Ask(asked) => ctx.send(from, Packet::Answer(asked, ctx.clock())),
             Packet::Answer(asked, told) => self.on_answer(told, asked, ctx.clock().monotonic),
         }
     }
+    // ANCHOR_END: receive
 
     fn on_timeout(&mut self, Ask: Ask, ctx: &mut Context<Self>) {
         self.ask(ctx);

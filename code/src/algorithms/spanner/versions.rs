@@ -30,6 +30,7 @@ use std::collections::BTreeMap;
 pub struct Versions(BTreeMap<Key, BTreeMap<Time, u64>>);
 
 impl Versions {
+    // ANCHOR: beside function write
     /// Adds the writes of a transaction as new versions. The old versions stay.
     pub fn write(&mut self, at: Time, writes: &BTreeMap<Key, u64>) {
         for (&key, &value) in writes {
@@ -37,6 +38,7 @@ impl Versions {
         }
     }
 
+    // ANCHOR: beside function read
     /// Reads these keys in the snapshot with the timestamp `at`.
     pub fn read(
         &self,
@@ -46,6 +48,7 @@ impl Versions {
         keys.into_iter().map(|key| (key, self.value_at(at, key))).collect()
     }
 
+    // ANCHOR: beside function value_at
     /// Returns the newest version of a key that is no later than `at`.
     fn value_at(&self, at: Time, key: Key) -> Option<u64> {
         let versions = self.0.get(&key)?;

@@ -44,6 +44,7 @@ impl Operation {
 }
 
 // ANCHOR: transform
+// ANCHOR: beside function transform
 /// Adjusts `op1` so that, applied after `op2`, it still has its intended effect.
 pub fn transform(op1: Operation, op2: Operation) -> Operation {
     use Operation::{Delete, Insert, Nothing};

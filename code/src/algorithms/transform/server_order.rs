@@ -102,6 +102,8 @@ impl Layer for ServerOrder {
     type Stable = ();
     const MODEL: Model = Model::any_links(Nodes::CrashStop, Timing::Asynchronous);
 
+    // ANCHOR: request
+    // ANCHOR: beside on request to make
     /// A node applies its own edits at once.
     fn on_request(&mut self, edit: Edit, ctx: &mut Context<Self>) {
         let op = match edit {
@@ -118,8 +120,10 @@ impl Layer for ServerOrder {
         ctx.broadcast(Edited { op, news: self.news });
         self.news = 0;
     }
+    // ANCHOR_END: request
 
     // ANCHOR: receive
+    // ANCHOR: beside on delivering Edited
     /// The broadcast delivers the next edit, in the same order at all nodes.
     fn on_receive(
         &mut self,
@@ -159,6 +163,7 @@ impl ServerOrder {
 }
 
 // ANCHOR: rewrite
+// ANCHOR: beside function rewrite
 /// Transforms `op` past each of the `others`, and each of them past `op`.
 fn rewrite(op: &mut Operation, others: &mut VecDeque<Operation>) {
     for other in others {

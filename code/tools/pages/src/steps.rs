@@ -12,6 +12,7 @@ mod editors;
 mod folder_links;
 pub mod forms;
 pub mod page_judge;
+mod pairs;
 pub mod python;
 mod riddles;
 pub mod runs;
@@ -109,6 +110,7 @@ impl<'a> Steps<'a> {
             age::edits(page, &self.edited, &self.map, cache),
             self.all_drawn(page, diagrams::edits(page, &|html| self.translated(page, html)))?,
             why::edits(page, &self.zoo.changes),
+            pairs::edits(page, cache.project().root(), &|file| self.edited.has(file))?,
             edited_labs::edits(page, &self.map, cache),
             riddles::edits(page, self.zoo, cache).map_err(Error::msg)?,
             without_tests(page),

@@ -34,6 +34,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        self.receive(named, ctx);
     }
 
+    // ANCHOR: beside on receiving (sender, number, msg)
     /// A message comes"
             + "        self.receive(named.clone(), ctx);
         self.seen.remove(&(named.sender, named.number));

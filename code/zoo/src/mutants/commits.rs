@@ -184,6 +184,8 @@ const IN_DOUBT: &str = "            Packet::Prepare(tx) => self.on_prepare(from,
         }
     }
 
+    // ANCHOR: on_timeout
+    // ANCHOR: beside on timeout of Votes
     /// The coordinator has waited long enough.
     fn on_timeout(&mut self, timer: Timer, ctx: &mut Context<Self>) {
         match timer {";

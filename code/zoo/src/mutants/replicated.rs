@@ -11,6 +11,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        ctx.broadcast(update);
     }
 
+    // ANCHOR: beside on delivering update
     /// An update comes, perhaps one of this node's own: now it is done.
     fn on_receive(
         &mut self,
@@ -101,11 +102,14 @@ const MUTANTS: &[Mutant] = mutants! {
         "backup-order-of-start" breaks "replicated_database::follows_leader": "the leader tells its followers about a transaction when it begins, not when it commits",
             - "                self.executing.insert(work.name, (from, work));
             }
+            // ANCHOR: beside on receiving Commit
             Packet::Commit(name, written) => self.commit(name, written, ctx),
+            // ANCHOR: beside on receiving Ok
             Packet::Ok(name) => ctx.indicate(DatabaseEvent::Done(name)),
         }
     }
 
+    // ANCHOR: beside on completion of the transaction
     /// At the leader a transaction is finished: it commits, here and then at the followers.
     fn on_timeout(&mut self, name: u32, ctx: &mut Context<Self>) {
         let Some((client, work)) = self.executing.remove(&name) else { return };

@@ -71,6 +71,7 @@ const MUTANTS: &[Mutant] = mutants! {
             - "        self.updates.insert(tx, Update { shards, ..Update::default() });
     }
 
+    // ANCHOR: beside on Locked
     /// It has its locks at that shard. When it has all of them, phase 1: asks for votes.
     fn on_locked(&mut self, here: Shard, tx: Age, read: Read, ctx: &mut Context<Self>) {
         let Some(update) = self.updates.get_mut(&tx) else { return };

@@ -80,6 +80,7 @@ use crate::layer::*;
 
 impl<M: Value> Raft<M> {
     // ANCHOR: election
+    // ANCHOR: beside on timeout of Election
     /// Part 1: the node suspects the leader, or its last election has taken too long.
     pub(super) fn start_election(&mut self, ctx: &mut Context<Self>) {
         // `vote` stores the term and the vote.
@@ -100,6 +101,7 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: election
 
     // ANCHOR: step_down
+    // ANCHOR: beside function step_down
     /// Adopts a higher term, in which the node has not voted, and follows.
     pub(super) fn step_down(&mut self, term: Term, ctx: &mut Context<Self>) {
         self.vote(term, None, ctx);
@@ -121,6 +123,7 @@ impl<M: Value> Raft<M> {
     }
 
     // ANCHOR: vote_request
+    // ANCHOR: beside on receiving VoteRequest
     /// Part 2: a candidate asks for this node's vote.
     pub(super) fn on_vote_request(
         &mut self,
@@ -147,6 +150,7 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: vote_request
 
     // ANCHOR: vote_response
+    // ANCHOR: beside on receiving VoteResponse
     /// Part 3: a node has voted for this one, or refused.
     pub(super) fn on_vote_response(
         &mut self,
@@ -164,6 +168,7 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: vote_response
 
     // ANCHOR: lead
+    // ANCHOR: beside function lead
     /// Part 3: a quorum has voted for this node.
     fn lead(&mut self, ctx: &mut Context<Self>) {
         self.current_role = Role::Leader;

@@ -187,6 +187,7 @@ impl<M: Value> Raft<M> {
     }
 
     // ANCHOR: last_term
+    // ANCHOR: beside function last_term
     /// The term of the last of the first `length` entries; 0 if `length` is 0.
     fn last_term(&self, length: u64) -> Term {
         length.checked_sub(1).map_or(0, |last| self.log[last as usize].term)
@@ -194,6 +195,7 @@ impl<M: Value> Raft<M> {
     // ANCHOR_END: last_term
 
     // ANCHOR: quorum
+    // ANCHOR: beside function quorum
     /// The size of a quorum: any two quorums have a node in common.
     fn quorum(&self) -> usize {
         (self.nodes().count() + 1).div_ceil(2)
@@ -248,6 +250,7 @@ impl<M: Value> Layer for Raft<M> {
     }
 
     // ANCHOR: receive
+    // ANCHOR: beside on receiving any packet
     /// Adopts the term of the packet if it is higher, and then handles the packet.
     fn on_receive(&mut self, Deliver { from, msg }: Deliver<Packet<M>>, ctx: &mut Context<Self>) {
         // ANCHOR: higher_term

@@ -26,6 +26,11 @@ impl Edited {
             edited.unwrap_or_default().into_iter().partition(|file| all.contains(file));
         Self { engine, topics }
     }
+
+    /// Returns whether this file, from the root of the notebook, is among them.
+    pub(super) fn has(&self, file: &str) -> bool {
+        self.engine.contains(file) || self.topics.contains(file)
+    }
 }
 
 /// Puts the notice below the title.

@@ -110,6 +110,7 @@ fn diff(all: &[&str], first: usize, length: usize, steps: &[(char, &str)]) -> St
     lines.extend(all[from..first].iter().map(|line| (' ', *line)));
     lines.extend(steps);
     lines.extend(all[first + length..to].iter().map(|line| (' ', *line)));
+    lines.retain(|(_, line)| !line.trim_start().starts_with("// ANCHOR"));
     let is_text = |line: &&(char, &str)| !line.1.trim().is_empty() && line.1 != "…";
     let margin = |line: &(char, &str)| line.1.len() - line.1.trim_start().len();
     let margin = lines.iter().filter(is_text).map(margin).min().unwrap_or(0);
