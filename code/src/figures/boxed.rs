@@ -2,10 +2,10 @@
 
 use crate::drawing::{COLOURS, CSS, escape};
 use crate::figure::{explain_bars, mark};
-use crate::layout::Layout;
 pub use crate::layout::boxed::Space;
 use crate::layout::boxed::{Boxed, lay_out};
 use crate::layout::measure::Letters;
+use crate::layout::{Layout, Look};
 use crate::story::Story;
 use crate::svg::{Live, Medium, draw};
 use crate::transcript::Narrator;
@@ -45,7 +45,7 @@ fn renumber(layout: &mut Layout, number: &dyn Fn(usize) -> usize) {
 }
 
 /// Returns the run as an SVG file for the first of these widths, with rings around the marked records, and with
-/// `named_times` on its axis.
+/// `named_times` on its axis. Only these records are red, and no fault is.
 ///
 /// For a page's script, the file also has the transcript and, unless it fits as it is, a layout for the second width. Neither
 /// is drawn. It has only the rules of style that it uses, because there are hundreds of these files.
@@ -62,10 +62,10 @@ pub fn file(
         let Boxed { mut layout, letters, .. } =
             lay_out(&story, style, Space { width, labels_routine: true });
         explain_bars(&mut layout);
-        let rings = mark(&mut layout, &style.marked);
+        let rings = mark_only(&mut layout, &style.marked);
         let breaks = breaks(&mut layout);
         let svg = in_letters(draw("run", &teller, &layout, &breaks, Medium::Lab), letters);
-        (layout.width, svg.replacen("</svg>\n", &rings, 1))
+        (layout.width, with_plain_faults(svg).replacen("</svg>\n", &rings, 1))
     };
     let (width, svg) = within(wide);
     let (head, shapes) = parted(&svg);
@@ -87,6 +87,29 @@ pub fn file(
     format!(
         "{head}<style>{colours}{rules}</style>\n{shapes}<metadata>\n{words}</metadata>\n{for_phones}</svg>\n"
     )
+}
+
+/// Makes the words of these records the only red ones, and returns rings around their events.
+fn mark_only(layout: &mut Layout, marked: &BTreeSet<usize>) -> String {
+    // An arrival has no words of its own, so its packet's stand for it.
+    let arrivals =
+        layout.arrows.iter().filter(|arrow| arrow.end.is_some_and(|end| marked.contains(&end)));
+    let packets: BTreeSet<usize> = arrivals.map(|arrow| arrow.index).collect();
+    for label in &mut layout.labels {
+        if label.index.is_some_and(|index| packets.contains(&index)) {
+            label.look = Look::Fault;
+        } else if label.look == Look::Fault {
+            label.look = Look::Note;
+        }
+    }
+    mark(layout, marked)
+}
+
+/// Takes the red from the signs of crashes, cuts and lost packets.
+fn with_plain_faults(svg: String) -> String {
+    ["run-crash", "run-cut", "run-cross"].iter().fold(svg, |svg, sign| {
+        svg.replace(&format!("class=\"{sign}\""), &format!("class=\"{sign} run-plain\""))
+    })
 }
 
 /// Takes the breaks of the time axis out of a layout, and returns all of them as two paths, which makes a file smaller.

@@ -2,6 +2,7 @@
 
 use super::Style;
 use super::layers::bare;
+use super::standing::Turn;
 use super::story::{End, Story, Times};
 use contract::facts::{Fact, FactValue};
 use contract::node::NodeId;
@@ -99,8 +100,9 @@ impl<'a> Narrator<'a> {
             }
             What::Cut { to } => format!("the link from {node} to {} is cut", self.name(*to)),
             What::Heal { to } => format!("the link from {node} to {} is healed", self.name(*to)),
-            What::Facts { .. } if self.story.turns.contains_key(&index) => {
-                let says = self.story.turns[&index].says.as_ref()?;
+            What::Facts { .. }
+                if let Some(Turn { says: Some(says), .. }) = self.story.turns.get(&index) =>
+            {
                 match says.split_once(", ") {
                     Some(("leader", term)) => format!("{node} is elected for {term}"),
                     Some((role, term)) => format!("{node} becomes a {role} in {term}"),

@@ -117,8 +117,10 @@ pub fn fresh_reads<V, M: Value, S: Value>(trace: &Trace<V>) -> Verdict
 where
     V: Terms<Request = LogCall<M, S>, Indication = LogEvent<M, S>>,
 {
-    let (mut reached, mut most) = (PerNode::new(trace.nodes, 0), 0);
-    let mut begun: BTreeMap<OpId, (u64, u64)> = BTreeMap::new();
+    let mut reached = PerNode::new(trace.nodes, 0);
+    // The greatest length that a node has delivered, and the record of that delivery.
+    let mut most = (0, 0);
+    let mut begun: BTreeMap<OpId, (u64, (u64, u64))> = BTreeMap::new();
     for (index, record) in (0..).zip(&trace.records) {
         let node = record.node;
         match &record.what {
@@ -127,18 +129,20 @@ where
             }
             What::Crash { .. } => reached[node] = 0,
             What::Deliver { indication: LogEvent::Ready(op) } => {
-                let Some(&(first, needed)) = begun.get(op) else { continue };
+                let Some(&(first, (needed, delivery))) = begun.get(op) else { continue };
                 if reached[node] < needed {
                     let explanation = format!(
                         "node {node} reads after entry {}, although entry {needed} was delivered before the read began",
                         reached[node]
                     );
-                    return Err(Violation { explanation, records: vec![first, index] });
+                    return Err(Violation { explanation, records: vec![delivery, first, index] });
                 }
             }
             What::Deliver { indication: LogEvent::Deliver { length, .. } } => {
                 reached[node] = *length;
-                most = most.max(*length);
+                if *length > most.0 {
+                    most = (*length, index);
+                }
             }
             What::Deliver { indication: LogEvent::Restore { length, .. } } => {
                 reached[node] = *length;

@@ -179,7 +179,7 @@ where
                 "node {by} set {key:?} to {}, but in the end it has no value for that key",
                 listed(&[value])
             );
-            return Err(Violation { explanation, records: vec![*record] });
+            return Err(Violation { explanation, records: and_outcome(trace, *record, *by, key) });
         }
         for (node, held) in &maps.finally {
             let held = values_of(held, key);
@@ -194,7 +194,10 @@ where
                 let explanation = format!(
                     "node {node} ends up with {old} under the key {key:?}, although {writer} had {change}"
                 );
-                return Err(Violation { explanation, records: vec![*record] });
+                return Err(Violation {
+                    explanation,
+                    records: and_outcome(trace, *record, *node, key),
+                });
             }
         }
     }
@@ -226,10 +229,35 @@ where
                 "node {by} set {key:?} to {}, and no node replaced it, but in the end node {node} does not have it",
                 listed(&[value])
             );
-            return Err(Violation { explanation, records: vec![*record] });
+            return Err(Violation {
+                explanation,
+                records: and_outcome(trace, *record, *node, key),
+            });
         }
     }
     Ok(())
+}
+
+/// Returns the record of an update, and that of the last values which a node has reported for its key since.
+fn and_outcome<V, K: Value, T: Value>(
+    trace: &Trace<V>,
+    update: u64,
+    node: NodeId,
+    key: &K,
+) -> Vec<u64>
+where
+    V: Terms<Indication = Holds<K, T>>,
+{
+    let mut records = vec![update];
+    for (index, record) in (0..).zip(&trace.records).skip(update as usize) {
+        if let What::Deliver { indication } = &record.what
+            && record.node == node
+            && indication.key == *key
+        {
+            records = vec![update, index];
+        }
+    }
+    records
 }
 
 /// Returns whether a node recovers after a crash that [hides its state](hides_state).

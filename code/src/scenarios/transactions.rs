@@ -157,10 +157,16 @@ fn locked(command: &Printed) -> String {
 
 /// Converts a timestamp to milliseconds of the run, with at most two decimals.
 fn stamp(at: &Printed) -> Option<String> {
-    let hundredths = (at.number::<i64>()? - EPOCH as i64 + 5_000).div_euclid(10_000);
+    let nanos = at.number::<i64>()? - EPOCH as i64;
+    let hundredths = (nanos + 5_000).div_euclid(10_000);
     let sign = if hundredths < 0 { "−" } else { "" };
     let rounded = format!("{sign}{}.{:02}", hundredths.abs() / 100, hundredths.abs() % 100);
-    Some(rounded.trim_end_matches('0').trim_end_matches('.').to_string())
+    let rounded = rounded.trim_end_matches('0').trim_end_matches('.');
+    // Transactions that read the clock at one moment get timestamps that are only ticks apart.
+    Some(match nanos.rem_euclid(1_000_000) {
+        ticks @ 1..10 => format!("{rounded} + {ticks} ns"),
+        _ => rounded.to_string(),
+    })
 }
 
 /// Lists the members of a set, or the entries of a map: `{'x': Some(2), 'y': None}` as `x = 2, y = none`.

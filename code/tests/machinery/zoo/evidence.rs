@@ -15,6 +15,8 @@ pub(super) struct Evidence {
     pub(super) trace: Trace<Text>,
     /// The records that show the violation. There is at least one.
     pub(super) marked: BTreeSet<usize>,
+    /// The harmless records that the verdict cites, such as the request for a wrong result.
+    pub(super) cited: BTreeSet<usize>,
     /// A record for each time that the explanation names.
     pub(super) timed: BTreeSet<usize>,
 }
@@ -22,31 +24,68 @@ pub(super) struct Evidence {
 impl Evidence {
     pub(super) fn of(trace: &Trace<Text>, violation: &Violation, is_liveness: bool) -> Evidence {
         let mut trace = trace.clone();
-        let mut marked: BTreeSet<_> = violation.records.iter().map(|&it| it as usize).collect();
+        let mut cited: BTreeSet<_> = violation.records.iter().map(|&it| it as usize).collect();
         if !is_liveness {
-            marked.extend(outcome(&trace, &marked));
+            cited.extend(outcome(&trace, &cited));
         }
-        marked.extend(indications_of_arrivals(&trace, &marked));
-        let named = named_nodes(&trace, &violation.explanation);
-        if marked.is_empty() {
+        cited.extend(indications_of_arrivals(&trace, &cited));
+        let mut marked = wrong_among(&trace, &cited);
+        let mut named = named_nodes(&trace, &violation.explanation);
+        named.retain(|&node| is_up(&trace, node));
+        if cited.is_empty() {
             marked = named.iter().filter_map(|&node| last_indication(&trace, node)).collect();
         }
         if marked.is_empty() {
             marked = note_final_states(&mut trace, &named);
         }
+        let cited = &cited - &marked;
         let times = named_times(&violation.explanation).into_iter();
-        let timed = times.filter_map(|time| witness(&trace, &marked, time)).collect();
-        Evidence { trace, marked, timed }
+        let timed = times.filter_map(|time| witness(&trace, &(&marked | &cited), time)).collect();
+        Evidence { trace, marked, cited, timed }
     }
 
-    /// Returns the marked and the timed records.
+    /// Returns the records that every excerpt has.
     pub(super) fn records(&self) -> BTreeSet<usize> {
-        &self.marked | &self.timed
+        &(&self.marked | &self.cited) | &self.timed
     }
 
     pub(super) fn times(&self) -> BTreeSet<Time> {
         self.timed.iter().map(|&index| self.trace.records[index].at).collect()
     }
+}
+
+/// Returns those of a verdict's records that are wrong. A fault never is. Nor is a request, unless the verdict cites nothing
+/// else, because then it has had no result. Several requests that were answered at once stand for their results.
+fn wrong_among(trace: &Trace<Text>, cited: &BTreeSet<usize>) -> BTreeSet<usize> {
+    let records = &trace.records;
+    let events = cited.iter().copied().filter(|&index| !is_fault(&records[index]));
+    let (requests, others): (BTreeSet<_>, BTreeSet<_>) =
+        events.partition(|&index| matches!(records[index].what, What::Request { .. }));
+    let result = |&request: &usize| {
+        let is_result = |record: &Record<Text>| {
+            record.cause == Some(request as u64) && matches!(record.what, What::Deliver { .. })
+        };
+        records.iter().position(is_result)
+    };
+    match requests.iter().map(result).collect::<Option<BTreeSet<_>>>() {
+        _ if !others.is_empty() => others,
+        // One request that was delivered at once has still not reached the other nodes.
+        Some(results) if results.len() > 1 => results,
+        _ => requests,
+    }
+}
+
+/// Returns whether a record begins or ends a fault.
+pub(super) fn is_fault(record: &Record<Text>) -> bool {
+    matches!(
+        record.what,
+        What::Cut { .. }
+            | What::Heal { .. }
+            | What::Crash { .. }
+            | What::Recover
+            | What::Pause
+            | What::Resume
+    )
 }
 
 /// If the violation consists of requests only, returns the first delivery of the last request's message.
@@ -73,9 +112,9 @@ fn indications_of_arrivals(trace: &Trace<Text>, marked: &BTreeSet<usize>) -> Vec
     (0..records.len()).filter(|&index| is_caused(&records[index])).collect()
 }
 
-fn named_nodes(trace: &Trace<Text>, explanation: &str) -> Vec<NodeId> {
-    let nodes = NodeId::all(trace.nodes);
-    nodes.filter(|node| explanation.contains(&format!("node {node} "))).collect()
+pub(super) fn named_nodes(trace: &Trace<Text>, explanation: &str) -> Vec<NodeId> {
+    let words: Vec<_> = explanation.split(|letter: char| !letter.is_alphanumeric()).collect();
+    NodeId::all(trace.nodes).filter(|node| words.contains(&&*node.to_string())).collect()
 }
 
 fn last_indication(trace: &Trace<Text>, node: NodeId) -> Option<usize> {

@@ -1,6 +1,6 @@
 //! Selects the part to draw of a run that breaks a guarantee.
 
-use super::evidence::{Evidence, role};
+use super::evidence::{Evidence, is_fault, role};
 use distsys::draw::Style;
 use distsys::draw::layout::Layout;
 use distsys::draw::logs::Log;
@@ -20,6 +20,8 @@ const LONG: usize = 400;
 const SCREEN: i32 = 860;
 /// Maximum height of a figure that a reader can follow, in pixels.
 const HIGHEST: i32 = 1500;
+/// Maximum number of bytes in a log that a label spells out.
+const LONGEST_LOG: usize = 200;
 /// Number of records that are shown after the evidence, in a run that then repeats itself.
 const AFTERWARDS: usize = 40;
 
@@ -151,7 +153,8 @@ impl Excerpt {
 
     /// Returns the events that led to the violation, as far back as there is room.
     fn ending(self, style: &Style) -> Excerpt {
-        let Evidence { trace, marked, .. } = &self.shown;
+        let Evidence { trace, marked, cited, .. } = &self.shown;
+        let marked = marked | cited;
         let mut past = marked.clone();
         past.extend(marked.iter().flat_map(|&record| trace.past(record)));
         let last = marked.last().copied().unwrap_or(0);
@@ -207,9 +210,9 @@ impl Excerpt {
         records
     }
 
-    /// Returns the part with only these records and the evidence, which no part may lose.
+    /// Returns the part with only these records, the evidence and the faults in force, which no part may lose.
     fn only(&self, mut records: BTreeSet<usize>, left_out: &'static str) -> Excerpt {
-        let Evidence { trace, marked, timed } = &self.shown;
+        let Evidence { trace, marked, cited, timed } = &self.shown;
         for index in self.shown.records() {
             records.insert(index);
             // An arrival is drawn as the end of an arrow.
@@ -219,6 +222,7 @@ impl Excerpt {
                 records.insert(sent as usize);
             }
         }
+        records.extend(faults_in_force(trace, &records));
         let places: BTreeMap<usize, usize> = records.iter().copied().zip(0..).collect();
         let record = |&index: &usize| {
             let record = trace.records[index].clone();
@@ -227,20 +231,30 @@ impl Excerpt {
         };
         let moved = |indexes: &BTreeSet<usize>| indexes.iter().map(|index| places[index]).collect();
         let trace = Trace { records: records.iter().map(record).collect(), ..*trace };
-        Excerpt { shown: Evidence { trace, marked: moved(marked), timed: moved(timed) }, left_out }
+        let [marked, cited, timed] = [marked, cited, timed].map(moved);
+        Excerpt { shown: Evidence { trace, marked, cited, timed }, left_out }
     }
 }
 
-fn is_fault(record: &Record<Text>) -> bool {
-    matches!(
-        record.what,
-        What::Cut { .. }
-            | What::Heal { .. }
-            | What::Crash { .. }
-            | What::Recover
-            | What::Pause
-            | What::Resume
-    )
+/// Returns the faults that are in force at one of these records, each with its end if that comes before the last record.
+fn faults_in_force(trace: &Trace<Text>, shown: &BTreeSet<usize>) -> BTreeSet<usize> {
+    let (records, last) = (&trace.records, shown.last().copied().unwrap_or(0));
+    let mut faults = BTreeSet::new();
+    for (start, fault) in records[..last].iter().enumerate() {
+        let ending = match fault.what {
+            What::Crash { .. } => What::Recover,
+            What::Pause => What::Resume,
+            What::Cut { to } => What::Heal { to },
+            _ => continue,
+        };
+        let ends =
+            |&index: &usize| records[index].node == fault.node && records[index].what == ending;
+        let end = (start..=last).find(ends);
+        if shown.range(start..=end.unwrap_or(last)).any(|&index| !is_fault(&records[index])) {
+            faults.extend([start].into_iter().chain(end));
+        }
+    }
+    faults
 }
 
 /// Returns whether the record is an event that nodes do not keep repeating by themselves.
@@ -280,6 +294,14 @@ fn of_log(facts: &[Fact]) -> Option<Fact> {
     let entries = Log::of("", facts).entries.into_iter();
     let entries: Vec<_> = entries.map(|(message, term)| format!("{message}/{term}")).collect();
     let mut log = if log.is_empty() { "empty".to_owned() } else { entries.join(" ") };
+    if log.len() > LONGEST_LOG {
+        // A snapshot has replaced the entries without a message.
+        let held = entries.iter().filter(|entry| !entry.starts_with('…')).count();
+        return Some(Fact {
+            name: "log".into(),
+            value: FactValue::Text(format!("holds {held} entries")),
+        });
+    }
     if let Some(FactValue::Number(committed @ 1..)) = value(facts::COMMIT_LENGTH) {
         log += &format!(", {committed} committed");
     }

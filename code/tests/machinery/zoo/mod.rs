@@ -16,7 +16,7 @@ use distsys::draw::explanation::with_nodes;
 use distsys::draw::{Style, boxed};
 use distsys::node::{MILLIS, NodeId};
 use distsys::scenarios::{Report, Scenario};
-use distsys::sim::{Record, Text, What};
+use distsys::sim::What;
 use excerpt::Excerpt;
 use rayon::prelude::*;
 use serde::Serialize;
@@ -97,6 +97,9 @@ fn each_is_drawn(topic: &Topic) -> Vec<Riddle> {
             scenario: original.title,
         };
         let picture = picture(&riddle, &original, &part);
+        let violation = report.breaks(mutant.breaks).expect("it breaks the guarantee");
+        let faults = showing::misleading(&picture, &report.trace, violation);
+        assert!(faults.is_empty(), "{}: {faults:?}", mutant.name);
         riddles.push(riddle);
         let [usual, moved] = [RUNS, OF_SOLUTIONS].map(|it| format!("{it}/{}.svg", mutant.name));
         golden::check(if golden::path(&moved).exists() { &moved } else { &usual }, &picture);
@@ -119,7 +122,8 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
     };
     let mut style = style(original, &part);
     if let Some((_, from)) = CROPPED.iter().find(|it| it.0 == mutant.name) {
-        style.only = &golden::during(&part.shown.trace, &(*from..=u64::MAX)) | &style.marked;
+        style.only =
+            &golden::during(&part.shown.trace, &(*from..=u64::MAX)) | &part.shown.records();
         part.left_out = " Earlier events are not shown.";
     }
     if let Some((_, end)) = ENDED.iter().find(|it| it.0 == mutant.name) {
@@ -140,7 +144,6 @@ fn for_lesson(id: &str, mutant: &Mutant, original: &Scenario, report: &Report) -
     } else {
         (without_time(&story), marks::of(mutant.name, &part.shown.trace, &mut style))
     };
-    style.marked = wrong_results(&part, &style.marked);
     let caption = format!("{}. {story}{}", capitalised(mutant.bug), part.left_out);
     annotations.figure(id, &caption, &part.shown.trace, &style)
 }
@@ -163,29 +166,6 @@ fn without_time(sentence: &str) -> String {
         (Some(start), _) => format!("{start}{after}"),
         (_, Some(start)) => start.to_owned() + &capitalised(after.trim_start_matches([',', ' '])),
         _ => panic!("{sentence:?} is about time"),
-    }
-}
-
-/// Returns the records to draw in red. A request is not wrong in itself, so it is marked only if nothing else can be: if it has
-/// been answered at once, its result takes its place.
-fn wrong_results(part: &Excerpt, marked: &BTreeSet<usize>) -> BTreeSet<usize> {
-    let records = &part.shown.trace.records;
-    let is_request = |index: &usize| {
-        records.get(*index).is_some_and(|record| matches!(record.what, What::Request { .. }))
-    };
-    let others: BTreeSet<_> = marked.iter().copied().filter(|index| !is_request(index)).collect();
-    let result = |&request: &usize| {
-        let is_result = |record: &Record<Text>| {
-            record.cause == Some(request as u64) && matches!(record.what, What::Deliver { .. })
-        };
-        records.iter().position(is_result)
-    };
-    let results: Option<BTreeSet<_>> = marked.iter().map(result).collect();
-    match results {
-        _ if !others.is_empty() => others,
-        // One request that was delivered at once has still not reached the other nodes.
-        Some(results) if results.len() > 1 => results,
-        _ => marked.clone(),
     }
 }
 
@@ -226,10 +206,12 @@ fn violation(report: &Report, broken: &str, style: &Style) -> (Excerpt, String) 
 fn picture(riddle: &Riddle, original: &Scenario, part: &Excerpt) -> String {
     let Riddle { scenario, guarantee, outcome, .. } = riddle;
     let title = format!("{scenario}. Guaranteed: {guarantee}. Here: {outcome}");
-    // A message may be delivered in the part of the run that is left out.
-    let goes_on = !part.left_out.is_empty();
+    // A message may be delivered in the part of the run that is left out. And if the text is about one node, no label may
+    // say that another has failed.
+    let trace = &part.shown.trace;
+    let goes_on = !part.left_out.is_empty() || evidence::named_nodes(trace, outcome).len() == 1;
     let style = Style { title, goes_on, ..style(original, part) };
-    boxed::file(&part.shown.trace, &style, part.shown.times(), WIDTHS)
+    boxed::file(trace, &style, part.shown.times(), WIDTHS)
 }
 
 /// Returns the style of the scenario's runs, with the violation marked, and with every kind of record that its evidence has.

@@ -1,6 +1,10 @@
-//! Every picture of the zoo shows its failure. This reads only the stored files, and shares no code with what draws them.
+//! Every picture of the zoo shows its failure. This reads only the pictures and the verdicts, and shares no code with what draws them.
 
+use distsys::node::MILLIS;
+use distsys::sim::{Text, Trace, What};
+use distsys::spec::Violation;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
 use tests::golden;
 
@@ -47,9 +51,7 @@ fn faults(svg: &str, outcome: &str) -> Vec<String> {
     if rings.is_empty() {
         faults.push("no event has a ring".to_owned());
     }
-    // The words of a fault are red too.
-    let is_fault = |text: &str| text.ends_with("cut") || text.ends_with("cut off");
-    if texts(svg, "run-fault").iter().all(|(_, text)| is_fault(text)) {
+    if texts(svg, "run-fault").is_empty() {
         faults.push("no words are red".to_owned());
     }
     let moments = outcome.split("at ").skip(1).filter_map(|rest| rest.split_once(" ms"));
@@ -67,6 +69,73 @@ fn faults(svg: &str, outcome: &str) -> Vec<String> {
     if !heights.is_empty() && !heights.into_iter().any(has_ring) {
         faults.push("no ring is at a time that the text names".to_owned());
     }
+    faults
+}
+
+/// Returns the sentences of a picture by their numbers, each with its time in milliseconds.
+fn sentences(svg: &str) -> BTreeMap<&str, (f64, &str)> {
+    let words = svg.split(['<', '>']).skip_while(|part| *part != "metadata").nth(1).unwrap();
+    let mut sentences = BTreeMap::new();
+    for (index, sentence) in words.lines().filter_map(|line| line.split_once(' ')) {
+        if let Some((millis, event)) = sentence.split_once(" ms: ") {
+            sentences.insert(index, (millis.parse().unwrap(), event));
+        }
+    }
+    sentences
+}
+
+/// Returns the numbers of the events that the elements with this beginning stand for.
+fn indexes<'a>(svg: &'a str, beginning: &str) -> Vec<Option<&'a str>> {
+    let elements = svg.lines().filter(|line| line.starts_with(beginning));
+    elements.map(|line| Some(line.split_once("data-index=\"")?.1.split_once('"')?.0)).collect()
+}
+
+/// Returns what is red in a picture although it is no violation, and what the picture lacks of the verdict and of the faults.
+pub(super) fn misleading(svg: &str, trace: &Trace<Text>, violation: &Violation) -> Vec<String> {
+    let (mut faults, told) = (Vec::new(), sentences(svg));
+    let sentence = |index: Option<&str>| told.get(index?).copied();
+    let red: Vec<_> = indexes(svg, "<text class=\"run-fault").into_iter().map(sentence).collect();
+    let is_request = |event: &str| event.contains(" is asked ") || event.contains(" the request ");
+    let has_result = red.iter().flatten().any(|(_, event)| !is_request(event));
+    for (_, event) in red.iter().map(|red| red.unwrap_or((0.0, "a cut"))) {
+        let is_fault = ["a cut", " crashes", " traitor"].iter().any(|word| event.contains(word));
+        if is_fault || has_result && is_request(event) {
+            faults.push(format!("this is red: {event}"));
+        }
+    }
+    if ["crash", "cut", "cross"].iter().any(|sign| svg.contains(&format!("\"run-{sign}\""))) {
+        faults.push("the sign of a fault is red".to_owned());
+    }
+    if indexes(svg, "<g class=\"run-mark").into_iter().any(|index| sentence(index).is_none()) {
+        faults.push("a step has no sentence".to_owned());
+    }
+
+    // A sentence rounds its time.
+    let is_told = |at: u64, word: &str| {
+        let is_then = |millis: f64| (millis - at as f64 / MILLIS as f64).abs() <= 0.5;
+        told.values().any(|&(millis, event)| is_then(millis) && event.contains(word))
+    };
+    for record in violation.records.iter().map(|&index| &trace.records[index as usize]) {
+        if !is_told(record.at, "") {
+            faults.push(format!("the verdict's event at {} ns is missing", record.at));
+        }
+    }
+    let failure = red.iter().flatten().map(|&(millis, _)| millis).fold(0.0, f64::max);
+    let mut in_force = BTreeMap::new();
+    for record in trace.records.iter().filter(|it| (it.at as f64) < (failure - 0.5) * MILLIS as f64)
+    {
+        match record.what {
+            What::Crash { .. } => in_force.insert((record.node, None), (record.at, "crashes")),
+            What::Pause => in_force.insert((record.node, None), (record.at, "pauses")),
+            What::Cut { to } => in_force.insert((record.node, Some(to)), (record.at, "is cut")),
+            What::Recover | What::Resume => in_force.remove(&(record.node, None)),
+            What::Heal { to } => in_force.remove(&(record.node, Some(to))),
+            _ => None,
+        };
+    }
+    let untold = in_force.into_iter().filter(|&(_, (at, word))| !is_told(at, word));
+    faults
+        .extend(untold.map(|((node, _), (_, word))| format!("it is not shown that {node} {word}")));
     faults
 }
 

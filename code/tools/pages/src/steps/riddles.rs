@@ -18,7 +18,7 @@ const INTRODUCTION: &str = "
 <div class=\"riddles\">
 
 Each riddle is about a mutant: an algorithm of this notebook with one mistake in it. The picture shows a run in which the mutant breaks a
-guarantee, or the part of the run that matters. <span class=\"word-fault\">Red words</span> show where this happens. What is wrong in the code? Make a guess, and then unfold the
+guarantee, or the part of the run that matters. <span class=\"word-fault\">Red words</span> show where this happens, so crashes and other faults are not red here. What is wrong in the code? Make a guess, and then unfold the
 answer. In the answer, − marks the lines of the notebook, and + the lines of the mutant.
 
 A label that has no room is shortened or left out. To see its full text, select the arrow or the event, or step through the run with the
