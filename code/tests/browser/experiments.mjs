@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { runInNewContext } from "node:vm";
 import { codeOf, inView, press } from "./editor-hands.mjs";
 import { edited } from "./judged-edits.mjs";
+import { SOURCE_EDITS } from "./source-edits.mjs";
 import { sweep } from "./sweeps.mjs";
 
 const OFFER = "Find the guilty change";
@@ -136,7 +137,7 @@ const ChangeSearch = runInNewContext(`${source("source-changes")}\n${source("cha
 
 /** Plays a search to its end, and returns it with the number of trials after which it first knew a culprit. */
 function searched(count, resultOf) {
-    const hunks = Array.from({ length: count }, (_, number) => ({ number, code: { removed: "a", added: "b" } }));
+    const hunks = Array.from({ length: count }, (_, number) => ({ number, removed: [{ text: "a" }], added: [{ text: "b" }] }));
     const search = new ChangeSearch(hunks.map((hunk) => [hunk]));
     const numbers = (changes) => Array.from(changes.flat(), ({ number }) => number).sort();
     let first;
@@ -179,65 +180,6 @@ function onlyWhatWasShown() {
     assert.deepEqual(searched(4, (part) => (part.includes(1) || part.includes(3) ? "fails" : "passes")).culprits, [[1], [3]]);
     const withHalves = searched(3, (part) => (part.includes(2) || part.includes(0) !== part.includes(1) ? "fails" : "passes"));
     assert.deepEqual(withHalves.sole, [2], "two halves of a harmless change are not blamed");
-}
-
-async function grouping({ page, programs }) {
-    const { program } = programs.get("fifo_link");
-    const sizes = (...edits) => page.evaluate(`labLoad(["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map((name) => "../edit/" + name)).then(() => {
-        const [before, after] = ${JSON.stringify([program.files, edited(program, inFifo(...edits))])};
-        const edit = new SourceEdit(before, after, notebook.masked);
-        const code = (files) => files.map(({ text }) => text).join().replace(/\\/\\/.*|\\s/g, "");
-        const isExact = [[edit.hunks, after], [[], before]].every(([hunks, files]) => code(new PartialEdit(before, after, edit, hunks).files) === code(files));
-        return isExact && edit.changes.map(({ length }) => length);
-    })`);
-    assert.deepEqual(await sizes(HARMLESS, README), [2, 1]);
-    assert.deepEqual(await sizes(["use ", "const STEP: u64 = 1;\nuse "], ["self.last_sent[to] += 1", "self.last_sent[to] += STEP"], README), [2, 1]);
-    assert.deepEqual(await sizes(["        while let", "        if true {\n        while let"], ["+= 1;\n        }", "+= 1;\n        }\n        }"]), [2]);
-    assert.deepEqual(await sizes(["self.last_sent[to] += 1", "self.last_sent[to] += 2"], ["(msg, self.last_sent[to])", "(msg, 0)"]), [1, 1], "neighbours");
-    assert.deepEqual(await sizes(["        while let", '        println!("a");\n        if let']), [1, 1], "a print");
-    const insert = "self.buffer.insert((from, number), msg);";
-    assert.deepEqual(await sizes([insert, 'println!("{:?}", self.buffer.get(&(from, number)));']), [1, 1], "a print in the place of a line");
-    assert.deepEqual(await sizes([insert, "drop(msg);\n        dbg!(number);"]), [1, 1], "a print beside a rewritten line");
-    assert.deepEqual(await sizes(["        while let", "        if number > 9 {\n            return;\n        }\n        while let"]), [1], "a new block");
-    assert.deepEqual(await sizes(["        self.last_sent[to] += 1;", "/*\n        self.last_sent[to] += 1;\n*/"]), [2], "a block comment");
-    assert.deepEqual(await sizes(["self.last_sent[to] += 1;", "// One more.\n\n        self.last_sent[to]\n            += 1;"]), [], "comments and line breaks");
-}
-
-/** A passage is where the reader has typed, and other line breaks are none. */
-function placesOfPassages() {
-    const SourcePassages = runInNewContext(`${source("libraries")}\n${source("source-passages")}\nSourcePassages`, { TextDecoder, TextEncoder });
-    const lines = (before, after) => Array.from(SourcePassages.between(before.join("\n"), after.join("\n")), ({ at }) => at + 1);
-    assert.deepEqual(lines(["a();", "// Why.", "b();", "c();"], ["a();", "// Why.", "dbg!(1);", "// b();", "c();"]), [3, 4]);
-    const chain = ["let a = self.b.get(&c).map(|d| d.e())", "    .filter(|f| f.g()).collect();", "h(1);"];
-    assert.deepEqual(lines(chain, ["let a = self.b.get(&c)", ".map(|d| d.e())", ".filter(|f| f.g())", ".collect();", "h(2);"]), [5]);
-    assert.deepEqual(lines(["a.iter()", ".map(b)", ".sum();"], ["a.iter().rev()", ".map(c)", ".sum();"]), [1, 2]);
-}
-
-/** Undoing any of the passages of a random edit leaves exactly the lines that belong there. */
-function randomEdits() {
-    const scripts = ["libraries", "source-passages", "source-changes", "source-edit", "partial-edit"].map(source).join("\n");
-    const [SourceEdit, PartialEdit] = runInNewContext(`${scripts}\n[SourceEdit, PartialEdit]`, { TextDecoder, TextEncoder });
-    const lines = ["a();", "b(1);", "b(2);", "if c {", "}", "", "// d", "/// e", "f(", "g,", ");", 'h("//");', "let i = 1;", "fn j() {", "dbg!(1);", "// a();", "// f("];
-    let seed = 1;
-    const below = (limit) => (seed = (seed * 48271) % 0x7fffffff) % limit;
-    const some = (most) => Array.from({ length: below(most) }, () => lines[below(lines.length)]);
-    const code = ([{ text }]) => text.replace(/^\/\/.*|\s/gm, "");
-    for (let round = 0; round < 2000; round += 1) {
-        const old = some(14);
-        const now = [...old.flatMap((line) => (below(4) > 0 ? [line] : some(3))), ...some(2)];
-        const [before, after] = [old, now].map((all) => [{ tab: "a.rs", text: all.join("\n") }]);
-        const edit = new SourceEdit(before, after, (text) => text);
-        assert.equal(edit.hunks.length > 0, code(before) !== code(after), JSON.stringify([old, now]));
-        // The last passage is kept, so that the file is put together from both versions.
-        const kept = edit.hunks.slice(-1);
-        const partial = new PartialEdit(before, after, edit, kept).files;
-        const expected = [...old];
-        for (const { passage, added } of kept.filter(({ removed }) => removed.length > 0)) {
-            for (const index of passage.removed) expected[index] = "";
-            expected[passage.removed[0]] = added.join("\n");
-            assert.equal(code(partial), code([{ text: expected.join("\n") }]), JSON.stringify([old, now]));
-        }
-    }
 }
 
 const inQuorum = (...edits) => edits.map((edit) => ["read_write.rs", ...edit]);
@@ -293,8 +235,7 @@ async function splitVotes(tools) {
 export const WITHOUT_PAGE = {
     "the search for a guilty change always ends with a true answer": allSearches,
     "the search claims only what its trials have shown": onlyWhatWasShown,
-    "a line that is commented out keeps its place, and a statement with other line breaks is no change": placesOfPassages,
-    "any passages of any edit can be undone": randomEdits,
+    ...SOURCE_EDITS,
 };
 
 export const EXPERIMENTS = {
@@ -305,7 +246,6 @@ export const EXPERIMENTS = {
     [sweep("two mistakes are both named")]: twoMistakes,
     [sweep("the first link of an endless loop leads to the change")]: endlessLoop,
     [sweep("a fixed election timeout is said to split the votes")]: splitVotes,
-    "passages that share a declaration or a bracket are one change": grouping,
     [sweep("the experiment says so if only a combination fails")]: combination,
     [sweep("a failure in the quick runs is tried with those, one request each")]: quickRuns,
     [sweep("a rewrite is called that, and gets no experiment")]: rewrite,

@@ -21,7 +21,8 @@ class ChangeSearch {
     /** @param {SourceChange[]} changes they have failed together */
     constructor(changes) {
         // A pass takes the whole search, and other numbers usually pass. The order decides only how soon the answer is known.
-        const isAboutNumbers = (/** @type {SourceChange} */ change) => change.every(({ code }) => code.added.replace(/[\d\s]/g, "") === code.removed.replace(/[\d\s]/g, ""));
+        const shape = (/** @type {SourceToken[]} */ tokens) => tokens.map(({ text, node }) => (["Integer", "Float"].includes(node?.name ?? "") ? 0 : text)).join(" ");
+        const isAboutNumbers = (/** @type {SourceChange} */ change) => change.every(({ removed, added }) => shape(removed) === shape(added));
         this.changes = changes.toSorted((a, b) => Number(isAboutNumbers(a)) - Number(isAboutNumbers(b)));
     }
 

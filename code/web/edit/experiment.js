@@ -16,7 +16,6 @@ class ChangeExperiment {
 
     element = make("div", { class: "report-experiment", tabIndex: -1 });
     #program;
-    #files;
     #edit;
     #actions;
     #search;
@@ -29,12 +28,12 @@ class ChangeExperiment {
     #trouble = "";
 
     /**
-     * @param {EditableProgram} program @param {{ verdict: Verdict, files: ProgramFile[] }} judged @param {SourceEdit} edit
+     * @param {EditableProgram} program @param {{ verdict: Verdict }} judged @param {SourceEdit}
+     * edit
      * @param {{ start: () => void, stop: () => void, show: () => void, goTo: (place: CodePlace) => void }} actions `show` draws the report anew
      */
-    constructor(program, { verdict, files }, edit, actions) {
+    constructor(program, { verdict }, edit, actions) {
         this.#program = program;
-        this.#files = files;
         this.#edit = edit;
         this.#actions = actions;
         this.#whole = verdict;
@@ -64,7 +63,7 @@ class ChangeExperiment {
         for (let left = ChangeExperiment.#MOST_TRIALS; left > 0 && !signal.aborted; left -= 1) {
             const hunks = this.#search.next(left);
             if (!hunks) break;
-            const part = new PartialEdit(this.#program.files, this.#files, this.#edit, hunks);
+            const part = new PartialEdit(this.#program.files, this.#edit, hunks);
             const verdict = await judgeAgain(this.#program, part.files, this.#whole, { signal, onProgress: this.#progress(hunks, left) });
             if (verdict.outcome === "unjudged") {
                 this.#trouble = verdict.headline;
@@ -148,7 +147,7 @@ class ChangeExperiment {
     /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
     #links(hunks) {
         const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
-        const passages = ChangeList.passagesOf({ hunks: inOrder, changes: this.#search.changes, isRewritten: false });
+        const passages = ChangeList.passagesOf({ hunks: inOrder, changes: this.#search.changes });
         // A deleted line has the number of the line that follows it, which may be a new one.
         const links = passages.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place, removed, added }) => (
             make("span", {}, VerdictReport.link(place, this.#actions.goTo), added.length === 0 && " (deleted)", removed.length === 0 && " (added)")));

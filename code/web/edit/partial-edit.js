@@ -1,46 +1,53 @@
 // The original files with only some passages of an edit, and the way from their lines back to the editor's.
+/* global SourceChanges */
 /* exported PartialEdit */
 
-/** A line, with its number in the editor, and the passage that replaces it there. @typedef {{ text: string, line: number, undone?: SourceHunk }} PartialRow */
+/** A line of the editor. @typedef {{ line: number, undone?: SourceHunk }} PartialOrigin */
 
 class PartialEdit {
     /** @type {ProgramFile[]} */
     files;
-    /** The rows of each tab. @type {Map<string | undefined, PartialRow[]>} */
+    /**
+     * The origin of each line of each edited tab.
+     * @type {Map<string | undefined, PartialOrigin[]>}
+     */
     #origins = new Map();
 
-    /** @param {ProgramFile[]} before @param {ProgramFile[]} after @param {SourceEdit} edit @param {SourceHunk[]} hunks those to keep */
-    constructor(before, after, edit, hunks) {
-        this.files = after.map((file, number) => {
-            const isOwn = (/** @type {SourceHunk} */ { place }) => place.tab === file.tab;
-            const undone = edit.hunks.filter((hunk) => isOwn(hunk) && !hunks.includes(hunk));
-            const rows = PartialEdit.#without(undone, file.text);
+    /**
+     * @param {ProgramFile[]} before @param {SourceEdit} edit
+     * @param {SourceHunk[]} hunks those to keep
+     */
+    constructor(before, edit, hunks) {
+        this.files = before.map((file, index) => {
+            const diff = edit.diffs[index];
+            if (!diff) return file;
+            this.#origins.set(file.tab, PartialEdit.#originsOf(diff, edit.hunks, hunks));
             // A judge takes any other text than the original's for an edit.
-            const text = hunks.some(isOwn) ? rows.map((row) => row.text).join("\n") : before[number].text;
-            this.#origins.set(file.tab, hunks.some(isOwn) ? rows : PartialEdit.#originsOf(text, rows));
-            return { ...file, text };
+            return hunks.some((hunk) => hunk.diff === diff) ? { ...file, text: SourceChanges.applied(diff, hunks) } : file;
         });
     }
 
-    /** Returns the lines of an edited text after undoing some passages. @param {SourceHunk[]} undone @param {string} edited @returns {PartialRow[]} */
-    static #without(undone, edited) {
-        const restored = Map.groupBy(undone, ({ passage }) => passage.at);
-        const dropped = new Set(undone.flatMap(({ passage }) => passage.added));
-        // A passage that was deleted at the very end has no line after it.
-        return [...edited.split("\n"), ""].flatMap((text, index) => {
-            const line = index + 1;
-            const old = (restored.get(index) ?? []).flatMap((hunk) => hunk.removed.map((text) => ({ text, line, undone: hunk })));
-            // A doc comment does not compile without its item.
-            return dropped.has(index) || text.trimStart().startsWith("///") ? old : [...old, { text, line }];
-        });
-    }
-
-    /** Finds the lines of the original among rows that have the same code, but perhaps other comments. @param {string} original @param {PartialRow[]} rows */
-    static #originsOf(original, rows) {
-        const hasCode = (/** @type {string} */ text) => !/^\s*(\/\/|$)/.test(text);
-        const withCode = rows.filter(({ text }) => hasCode(text));
-        let next = 0;
-        return original.split("\n").map((text) => withCode[hasCode(text) ? next++ : next]);
+    /**
+     * A line comes from where its first token does.
+     * @param {SourceDiff} diff @param {SourceHunk[]} all @param {SourceStep[]} kept
+     */
+    static #originsOf({ steps }, all, kept) {
+        /** @type {PartialOrigin[]} */
+        const origins = [];
+        const countBreaks = (/** @type {string} */ text) => text.split("\n").length - 1;
+        let row = 0;
+        for (const step of steps) {
+            const isKept = kept.includes(step);
+            const undone = isKept ? undefined : all.find((hunk) => hunk === step);
+            row += Number(isKept);
+            for (const [index, { lead, text }] of (isKept ? step.added : step.removed).entries()) {
+                row += countBreaks(lead);
+                origins[row] ??= { line: undone?.place.line ?? step.added[index].line };
+                origins[row].undone ??= undone;
+                row += countBreaks(text);
+            }
+        }
+        return origins;
     }
 
     /** Returns the passages that are left out at these places. @param {CodePlace[]} places */

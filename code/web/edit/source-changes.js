@@ -1,20 +1,27 @@
-// Groups the passages of an edit into changes. Passages belong to one change if the text shows that one is incomplete without the other.
-/* global SourceEdit */
+// Groups the hunks of an edit into changes: those that are incomplete without each other.
+/* global SourcePassages */
 /* exported SourceChanges */
 
 class SourceChanges {
-    /** A declaration of an item, a variable, a field or a variant, or an import, with its name. */
-    static #DECLARATION = /\b(?:let(?: mut)?|fn|const|static|struct|enum|type) (\w+)|^\s*(?:pub )?(\w+)(?::[^:]|,$)|^\s*([A-Z]\w*)(?:\(.*\),$| \{)|^\s*use .*\b(\w+);/gm;
+    /** The kind of the token that each kind of node declares. @type {Record<string, string>} */
+    static #DECLARES = {
+        FunctionItem: "BoundIdentifier", ConstItem: "BoundIdentifier", StaticItem: "BoundIdentifier", ModItem: "BoundIdentifier",
+        StructItem: "TypeIdentifier", EnumItem: "TypeIdentifier", TypeItem: "TypeIdentifier", TraitItem: "TypeIdentifier",
+        FieldDeclaration: "FieldIdentifier", EnumVariant: "Identifier", MacroDefinition: "Identifier",
+    };
+    /** The nodes with whose end a variable goes out of scope. */
+    static #SCOPES = ["Block", "ClosureExpression", "MatchArm", "IfExpression", "WhileExpression", "ForExpression", "FunctionItem"];
+    static #SIDES = /** @type {const} */ ([
+        { side: "removed", version: "old", otherSide: "added", otherVersion: "now" },
+        { side: "added", version: "now", otherSide: "removed", otherVersion: "old" },
+    ]);
 
-    /**
-     * @param {SourceHunk[]} hunks @param {{ removed: Set<string>, added: Set<string> }} names those that only the original has, and only the edit
-     * @returns {SourceHunk[][]}
-     */
-    static of(hunks, names) {
+    /** @param {SourceHunk[]} hunks @returns {SourceHunk[][]} */
+    static of(hunks) {
         let changes = hunks.map((hunk) => [hunk]);
-        const ties = [...SourceChanges.#byBrackets(hunks), ...hunks.flatMap((hunk) => [...SourceChanges.#tiesOf(hunk, hunks, names), ...SourceChanges.#byVariables(hunk, hunks)])];
+        const ties = hunks.flatMap((hunk) => [...SourceChanges.#byItems(hunk, hunks), ...SourceChanges.#byVariables(hunk, hunks), SourceChanges.#byMove(hunk, hunks)]);
         for (const tied of ties) changes = SourceChanges.joined(changes, tied);
-        return changes;
+        return SourceChanges.#completed(changes);
     }
 
     /** Joins all changes that have one of these passages, in the place of the first. @param {SourceHunk[][]} changes @param {SourceHunk[]} tied */
@@ -23,46 +30,105 @@ class SourceChanges {
         return changes.flatMap((change) => (change === parts[0] ? [parts.length > 1 ? parts.flat() : change] : parts.includes(change) ? [] : [change]));
     }
 
-    /** Returns each passage that opens a bracket with the one that closes it. @param {SourceHunk[]} hunks */
-    static #byBrackets(hunks) {
-        /** @type {SourceHunk[][]} */
-        const ties = [];
-        let open = 0;
-        for (const hunk of hunks) {
-            if (hunk.passage.opens === 0) continue;
-            if (open === 0) ties.push([]);
-            ties.at(-1)?.push(hunk);
-            open += hunk.passage.opens;
-        }
-        return ties;
+    /**
+     * Returns the original file with only these hunks, each on a new line.
+     * @param {SourceDiff} diff @param {SourceStep[]} hunks
+     */
+    static applied({ steps }, hunks) {
+        const write = (/** @type {SourceToken[]} */ tokens) => tokens.map(({ lead, text }) => lead + text).join("");
+        return steps.map((step) => (hunks.includes(step) ? `\n${write(step.added)}` : write(step.removed))).join("");
     }
 
-    /** For each variable that a passage declares or removes, returns the later passages of its function that use it. @param {SourceHunk} hunk @param {SourceHunk[]} hunks */
-    static #byVariables(hunk, hunks) {
-        const { inside, place, code } = hunk;
-        if (!inside) return [];
-        const declared = (/** @type {string} */ text) => Array.from(text.matchAll(/\blet (?:mut )?(\w+)/g), ([, name]) => name);
-        const uses = (/** @type {string} */ text, /** @type {string} */ name) => new RegExp(`(?<![\\w.])${name}\\b`).test(text);
-        const above = inside.lines.slice(0, place.line - inside.first).join("\n");
-        const later = hunks.slice(hunks.indexOf(hunk) + 1).filter((other) => other.inside === inside);
-        return /** @type {const} */ ([["removed", "added"], ["added", "removed"]]).flatMap(([side, otherSide]) => {
-            // The later lines also compile without a variable that only shadows another.
-            const names = declared(code[side]).filter((name) => !declared(code[otherSide]).includes(name) && !uses(above, name));
-            return names.map((name) => [hunk, ...later.filter((other) => uses(other.code[side], name))]);
+    /**
+     * Joins changes until each parses alone, as an opening brace does only with its closing one.
+     * @param {SourceHunk[][]} changes
+     */
+    static #completed(changes) {
+        let broken = changes.filter((change) => changes.length > 1 && !SourceChanges.#parses(change));
+        while (broken.length > 0 && changes.length > 1) {
+            const [change, nextBroken] = broken;
+            const previous = changes[changes.indexOf(change) - 1];
+            // A statement after the last expression of a block needs the new semicolon before it.
+            const needsPrevious = previous && SourceChanges.#parses([...previous, ...change]);
+            const partner = needsPrevious ? previous : nextBroken ?? previous ?? changes[1];
+            changes = SourceChanges.joined(changes, [...change, ...partner]);
+            const joined = changes.filter((other) => other.includes(change[0]) && !SourceChanges.#parses(other));
+            broken = [...joined, ...broken.filter((other) => changes.includes(other))];
+        }
+        return changes;
+    }
+
+    /**
+     * The grammar lacks a little of Rust, such as the pattern `1..`, so only further errors count.
+     * @param {SourceHunk[]} hunks
+     */
+    static #parses(hunks) {
+        return [...new Set(hunks.map(({ diff }) => diff))].every((diff) => {
+            const errors = SourcePassages.countErrors(SourceChanges.applied(diff, hunks));
+            return errors === 0 || errors <= Math.max(SourcePassages.countErrors(diff.old.text), SourcePassages.countErrors(diff.now.text));
         });
     }
 
     /**
-     * Returns the passages that use a name which this one declares or removes, and those to which its lines have moved.
-     * @param {SourceHunk} hunk @param {SourceHunk[]} hunks @param {{ removed: Set<string>, added: Set<string> }} names
+     * Returns the users of each item, field or variant that a hunk introduces or removes.
+     * @param {SourceHunk} hunk @param {SourceHunk[]} hunks
      */
-    static #tiesOf(hunk, hunks, names) {
-        const users = /** @type {const} */ (["removed", "added"]).flatMap((side) => {
-            const declared = [...hunk.code[side].matchAll(SourceChanges.#DECLARATION)].map(([, ...groups]) => groups.join(""));
-            return declared.filter((name) => names[side].has(name)).map((name) => hunks.filter(({ code }) => SourceEdit.words(code[side]).has(name)));
+    static #byItems(hunk, hunks) {
+        const has = (/** @type {SourceToken[]} */ tokens, /** @type {SourceToken} */ name) => tokens.some((token) => SourceChanges.#mentions(token, name));
+        return SourceChanges.#SIDES.flatMap(({ side, otherVersion }) => {
+            const names = hunk[side].filter((token) => SourceChanges.#isItem(token) && !has(hunk.diff[otherVersion].tokens, token));
+            return names.map((name) => hunks.filter((other) => has(other[side], name)));
         });
-        const text = (/** @type {string[]} */ lines) => lines.join("").replace(/\s/g, "");
-        const isMovedTo = (/** @type {SourceHunk} */ other) => other.inside === hunk.inside && text(other.added) === text(hunk.removed);
-        return hunk.removed.length > 0 ? [...users, [hunk, ...hunks.filter(isMovedTo)]] : users;
+    }
+
+    /**
+     * Returns the users of each variable that a hunk introduces or removes.
+     * @param {SourceHunk} hunk @param {SourceHunk[]} hunks
+     */
+    static #byVariables(hunk, hunks) {
+        return SourceChanges.#SIDES.flatMap(({ side, version, otherSide }) => hunk[side].filter(SourceChanges.#isVariable).flatMap((variable) => {
+            const isNamesake = (/** @type {SourceToken} */ token) => token.text === variable.text && SourceChanges.#isVariable(token);
+            // The later hunks also compile without a variable that only shadows another.
+            const shadows = hunk.diff[version].tokens.some((token) => isNamesake(token) && SourceChanges.#refersTo(variable, token));
+            if (shadows || hunk[otherSide].some(isNamesake)) return [];
+            return [[hunk, ...hunks.filter((other) => other.diff === hunk.diff && other[side].some((token) => SourceChanges.#refersTo(token, variable)))]];
+        }));
+    }
+
+    /**
+     * Returns a hunk with those to which its code has moved within its function.
+     * @param {SourceHunk} hunk @param {SourceHunk[]} hunks
+     */
+    static #byMove(hunk, hunks) {
+        const code = SourcePassages.code(hunk.removed);
+        return [hunk, ...hunks.filter(({ diff, inside, added }) => code && diff === hunk.diff && inside === hunk.inside && SourcePassages.code(added) === code)];
+    }
+
+    /** @param {SourceToken} token */
+    static #isItem(token) {
+        const kind = SourcePassages.enclosing(token, ["UseDeclaration"]) ? "BoundIdentifier" : SourceChanges.#DECLARES[token.node?.parent?.name ?? ""];
+        return kind !== undefined && token.node?.name === kind;
+    }
+
+    /**
+     * In a pattern, only its capital distinguishes `None` from a new variable.
+     * @param {SourceToken} token
+     */
+    static #isVariable(token) {
+        return token.node?.name === "BoundIdentifier" && token.text === token.text.toLowerCase() && !SourceChanges.#isItem(token);
+    }
+
+    /** @param {SourceToken} token @param {SourceToken} variable */
+    static #refersTo(token, variable) {
+        if (token.node?.name === "FieldIdentifier" || !SourceChanges.#mentions(token, variable)) return false;
+        return token.from > variable.from && token.from < (SourcePassages.enclosing(variable, SourceChanges.#SCOPES)?.to ?? 0);
+    }
+
+    /**
+     * A format string can have the name, too.
+     * @param {SourceToken} token @param {SourceToken} name
+     */
+    static #mentions({ text }, name) {
+        return text === name.text || text.includes(`{${name.text}}`) || text.includes(`{${name.text}:`);
     }
 }

@@ -1,171 +1,146 @@
-// Compares two versions of a file line by line, and cuts the differences into the smallest passages that can stand alone.
+// Cuts a file of Rust into tokens and passages with the editor's parser. Comments and line breaks
+// have no influence on either.
 /* global editorLibraries */
 /* exported SourcePassages */
 
 /**
- * @typedef {{ index: number, tokens: string[], commented?: string[] }} CodeLine `commented` has the tokens in the comment of a line without code
- * @typedef {{ removed: CodeLine[], added: CodeLine[] }} LineChange
+ * @typedef {object} SourceNode a node of Lezer's syntax tree
+ * @property {string} name
+ * @property {number} from
+ * @property {number} to
+ * @property {SourceNode | null} parent
+ * @property {SourceNode | null} firstChild
+ * @property {SourceNode | null} nextSibling
+ * @property {(name: string) => SourceNode[]} getChildren
  *
- * @typedef {object} SourcePassage
- * @property {number[]} removed the indexes of its lines in the original
- * @property {number[]} added those in the edit
- * @property {number} at the index of the line of the edit at which it begins
- * @property {number} opens the number of brackets that it leaves open, beyond those that the original does
+ * @typedef {object} SourceToken
+ * @property {string} text
+ * @property {string} lead the white space before it. Comments are blanked, because a doc comment
+ * does not compile without its item
+ * @property {number} from
+ * @property {number} line
+ * @property {SourceNode} [node] the tree has none for some punctuation
+ *
+ * @typedef {object} SourcePassage a statement, an item, a field or a match arm. If that has a
+ * block, the parts before and after the block's content are passages of their own
+ * @property {SourceToken[]} tokens
+ * @property {Set<string>} words the texts of its tokens
+ * @property {string} list the kind of block that it is in
+ * @property {SourcePassage} [head] the passage that opens this block
+ * @property {boolean} opens
+ * @property {boolean} closes
+ * @property {boolean} isPrint
  */
 
 class SourcePassages {
-    static #TOKEN = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|\/\/.*|\/\*|\*\/|\w+|\S/g;
-    static #OPENING = ["(", "[", "{", "/*"];
-    static #CLOSING = [")", "]", "}", "*/"];
-    static #PRINT = /^(e?print(ln)?|dbg) ! .* ;$/;
-    /** The share of their tokens that two lines must have in common for one to count as a version of the other. */
-    static #ALIKE = 0.5;
-    /** The number of lines among which a line's new version is sought, which keeps the work linear. */
-    static #REACH = 12;
-    /** The first of the characters that stand for lines. More than 35,000 follow it before the surrogates. */
-    static #FIRST_LETTER = 0x4e00;
+    static #LISTS = ["SourceFile", "Block", "DeclarationList", "MatchBlock", "FieldDeclarationList", "EnumVariantList"];
+    static #COMMENTS = ["LineComment", "BlockComment"];
+    static #PRINTS = ["print", "println", "eprint", "eprintln", "dbg"];
+    /** In these, a single comma can make a tuple. */
+    static #TUPLES = ["TupleExpression", "TuplePattern", "TupleType", "ParenthesizedTokens"];
 
-    /** @param {string} before @param {string} after @returns {SourcePassage[]} */
-    static between(before, after) {
-        const [allOld, all] = [before, after].map(SourcePassages.#linesOf);
-        const [old, now] = [allOld, all].map((lines) => lines.filter(({ tokens }) => tokens.length > 0));
-        const passages = [];
-        for (const { fromA, toA, fromB, toB } of SourcePassages.#differences(old, now)) {
-            let next = (now[fromB - 1]?.index ?? -1) + 1;
-            const gone = old.slice(fromA, toA);
-            const aligned = SourcePassages.#aligned(gone, SourcePassages.#inPlaceOf(gone, all.slice(next, now[toB]?.index)));
-            for (const { removed, added } of SourcePassages.#joined(aligned)) {
-                const at = added[0]?.index ?? next;
-                next = (added.at(-1)?.index ?? next - 1) + 1;
-                // Other line breaks are no change.
-                if (SourcePassages.#code(removed) === SourcePassages.#code(added)) continue;
-                const opens = SourcePassages.#opens({ removed, added });
-                passages.push({ removed: removed.map(({ index }) => index), added: added.map(({ index }) => index), at, opens });
+    /** @type {SourcePassage[]} */
+    all = [];
+    tokens;
+    text;
+    #lines;
+    /** The offset up to which the text has been read. */
+    #done = 0;
+    #lead = "";
+
+    /** @param {string} text */
+    constructor(text) {
+        this.text = text;
+        this.#lines = editorLibraries.Text.of(text.split("\n"));
+        this.#readChildren(editorLibraries.rustLanguage.parser.parse(text).topNode);
+        this.all = this.all.filter(({ tokens }) => tokens.length > 0);
+        this.tokens = this.all.flatMap(({ tokens }) => tokens);
+    }
+
+    /** @param {number} offset @returns {{ number: number, from: number, to: number }} */
+    lineAt(offset) {
+        return this.#lines.lineAt(offset);
+    }
+
+    /** Returns a text that only the same tokens have. @param {SourceToken[]} tokens */
+    static code(tokens) {
+        return tokens.map(({ text }) => text).join(" ");
+    }
+
+    /** @param {string} text */
+    static countErrors(text) {
+        const cursor = editorLibraries.rustLanguage.parser.parse(text).cursor();
+        let count = 0;
+        while (cursor.next()) count += Number(cursor.type.isError);
+        return count;
+    }
+
+    /**
+     * Returns the nearest ancestor of one of these kinds.
+     * @param {SourceToken} token @param {string[]} kinds
+     */
+    static enclosing(token, kinds) {
+        let node = token.node?.parent;
+        while (node && !kinds.includes(node.name)) node = node.parent;
+        return node;
+    }
+
+    /** Returns the name of the function that a token is in. @param {SourceToken} token */
+    functionOf(token) {
+        const name = SourcePassages.enclosing(token, ["FunctionItem"])?.getChildren("BoundIdentifier")[0];
+        return name && this.text.slice(name.from, name.to);
+    }
+
+    /** @param {SourceNode} parent */
+    #readChildren(parent) {
+        const isList = SourcePassages.#LISTS.includes(parent.name);
+        const head = this.all.at(-1);
+        if (isList && head) head.opens = true;
+        for (let node = parent.firstChild; node; node = node.nextSibling) {
+            this.#readUpTo(node.from);
+            const isComment = SourcePassages.#COMMENTS.includes(node.name);
+            const isMember = isList && !isComment && node.name !== "{" && node.name !== ",";
+            if (isMember || (parent.name === "IfExpression" && node.name === "else")) {
+                const closes = node.name === "}";
+                this.all.push({ tokens: [], words: new Set(), list: parent.name, head, opens: false, closes, isPrint: this.#isPrint(node) });
             }
+            if (isComment) this.#lead += " " + "\n".repeat(this.lineAt(node.to).number - this.lineAt(node.from).number);
+            else if (node.firstChild && node.name !== "String") this.#readChildren(node);
+            else if (node.to > node.from && (isList || !this.#isTrailingComma(node))) this.#add(node.from, node.to, node);
+            this.#done = node.to;
         }
-        return passages;
+        this.#readUpTo(parent.to);
     }
 
-    /** @param {string} text @returns {CodeLine[]} */
-    static #linesOf(text) {
-        const tokensOf = (/** @type {string} */ line) => (line.match(SourcePassages.#TOKEN) ?? []).filter((token) => !token.startsWith("//"));
-        return text.split("\n").map((line, index) => {
-            const tokens = tokensOf(line);
-            return { index, tokens, commented: tokens.length === 0 ? tokensOf(line.replace("//", "")) : undefined };
-        });
-    }
-
-    /** Returns the lines that have code, or that are an old line commented out. @param {CodeLine[]} old @param {CodeLine[]} lines */
-    static #inPlaceOf(old, lines) {
-        const codes = new Set(old.map(({ tokens }) => tokens.join(" ")));
-        return lines.filter(({ commented }) => !commented || codes.has(commented.join(" ")));
-    }
-
-    /** @param {CodeLine[]} lines */
-    static #code(lines) {
-        return lines.flatMap(({ tokens }) => tokens).join(" ");
-    }
-
-    /** @param {CodeLine[]} old @param {CodeLine[]} now @returns {Record<"fromA" | "toA" | "fromB" | "toB", number>[]} */
-    static #differences(old, now) {
-        // With a letter for each line, the editor's comparison of texts compares lines.
-        const letters = new Map();
-        const letterOf = (/** @type {CodeLine} */ line) => {
-            const code = SourcePassages.#code([line]);
-            if (!letters.has(code)) letters.set(code, String.fromCharCode(SourcePassages.#FIRST_LETTER + letters.size));
-            return letters.get(code);
-        };
-        const [a, b] = [old, now].map((lines) => lines.map(letterOf).join(""));
-        const differences = editorLibraries.diff(a, b);
-        for (const [place, difference] of differences.entries()) {
-            const canSlide = () => difference.toB < (differences[place + 1]?.fromB ?? now.length) && difference.fromA === difference.toA;
-            // A new block begins with its own first line, and not with the brace that ends the previous one.
-            while (canSlide() && now[difference.fromB].tokens[0] === "}" && b[difference.fromB] === b[difference.toB]) {
-                for (const bound of ["fromA", "toA", "fromB", "toB"]) difference[bound] += 1;
-            }
+    /** Reads the text between two nodes. @param {number} end */
+    #readUpTo(end) {
+        for (; this.#done < end; this.#done += 1) {
+            if (this.text[this.#done].trim() === "") this.#lead += this.text[this.#done];
+            else this.#add(this.#done, this.#done + 1);
         }
-        return differences;
     }
 
-    /** Pairs each line with its new version. @param {CodeLine[]} old @param {CodeLine[]} now @returns {LineChange[]} */
-    static #aligned(old, now) {
-        const changes = [];
-        let [doneOld, done] = [0, 0];
-        for (const [place, line] of old.entries()) {
-            const likeness = now.slice(done, done + SourcePassages.#REACH).map((other) => SourcePassages.#likeness(line, other));
-            const best = Math.max(...likeness);
-            if (best < SourcePassages.#ALIKE) continue;
-            const partner = done + likeness.indexOf(best);
-            changes.push(...SourcePassages.#unlike(old.slice(doneOld, place), now.slice(done, partner)), { removed: [line], added: [now[partner]] });
-            [doneOld, done] = [place + 1, partner + 1];
-        }
-        return [...changes, ...SourcePassages.#unlike(old.slice(doneOld), now.slice(done))];
+    /** @param {number} from @param {number} to @param {SourceNode} [node] */
+    #add(from, to, node) {
+        const text = this.text.slice(from, to);
+        this.all.at(-1)?.words.add(text);
+        this.all.at(-1)?.tokens.push({ text, lead: this.#lead, from, line: this.lineAt(from).number, node });
+        this.#lead = "";
     }
 
-    /** @param {CodeLine} one @param {CodeLine} other */
-    static #likeness(one, other) {
-        if (other.commented) return Number(other.commented.join(" ") === one.tokens.join(" "));
-        if (SourcePassages.#isPrint(one) !== SourcePassages.#isPrint(other)) return 0;
-        const [mine, theirs] = [one, other].map(({ tokens }) => new Set(tokens));
-        const shared = [...mine].filter((token) => theirs.has(token)).length;
-        return shared / Math.max(mine.size, theirs.size);
+    /** Such a comma comes and goes with the line breaks. @param {SourceNode} node */
+    #isTrailingComma({ name, to, parent, nextSibling }) {
+        if (name !== "," || !parent) return false;
+        let [end, next] = [to, nextSibling];
+        while (next && SourcePassages.#COMMENTS.includes(next.name)) [end, next] = [next.to, next.nextSibling];
+        const isLast = next && [")", "]", "}", ">"].includes(next.name) && this.text.slice(end, next.from).trim() === "";
+        return isLast && !(SourcePassages.#TUPLES.includes(parent.name) && parent.getChildren(",").length === 1);
     }
 
-    /** A print does nothing that another kind of line did, so it is never the new version of one. @param {CodeLine} line */
-    static #isPrint(line) {
-        return SourcePassages.#PRINT.test(SourcePassages.#code([line]));
-    }
-
-    /** Returns the changes of lines that resemble no other. @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
-    static #unlike(removed, added) {
-        const alone = (/** @type {CodeLine[]} */ lines) => lines.map((line) => ({ removed: [], added: [line] }));
-        // Only the first lines between prints can replace the old ones.
-        const start = Math.max(0, added.findIndex((line) => !SourcePassages.#isPrint(line)));
-        const print = added.findIndex((line, place) => place >= start && SourcePassages.#isPrint(line));
-        const end = print < 0 ? added.length : print;
-        return [...alone(added.slice(0, start)), ...SourcePassages.#replaced(removed, added.slice(start, end)), ...alone(added.slice(end))];
-    }
-
-    /** @param {CodeLine[]} removed @param {CodeLine[]} added @returns {LineChange[]} */
-    static #replaced(removed, added) {
-        if (removed.length === added.length) return removed.map((line, place) => ({ removed: [line], added: [added[place]] }));
-        if (removed.length > 0 && added.length > 0) return [{ removed, added }];
-        return [...removed.map((line) => ({ removed: [line], added: [] })), ...added.map((line) => ({ removed: [], added: [line] }))];
-    }
-
-    /** Joins neighbours within a statement or a new block. @param {LineChange[]} changes @returns {LineChange[]} */
-    static #joined(changes) {
-        let depth = 0;
-        const depths = changes.map((change) => (depth += SourcePassages.#opens(change)));
-        // A bracket whose partner lies beyond these lines joins none of them.
-        const lastBalanced = depths.lastIndexOf(0);
-        /** @type {LineChange[]} */
-        const joined = [];
-        for (const [place, { removed, added }] of changes.entries()) {
-            const last = joined.at(-1);
-            const isInBlock = depths[place - 1] !== 0 && place <= lastBalanced;
-            if (last && (isInBlock || SourcePassages.#goesOn(last, { removed, added }))) {
-                last.removed.push(...removed);
-                last.added.push(...added);
-            } else {
-                joined.push({ removed: [...removed], added: [...added] });
-            }
-        }
-        return joined;
-    }
-
-    /** Returns whether a change is incomplete without the next, because a line break has moved. @param {LineChange} change @param {LineChange} next */
-    static #goesOn(change, next) {
-        const [wasFinished, isFinished] = [change.removed, change.added].map((lines) => /^[;,{}]$/.test(lines.at(-1)?.tokens.at(-1) ?? ";"));
-        if (wasFinished || isFinished) return wasFinished !== isFinished;
-        const [old, now] = [[...change.removed, ...next.removed], [...change.added, ...next.added]].map(SourcePassages.#code);
-        return old.startsWith(now) || now.startsWith(old);
-    }
-
-    /** @param {LineChange} change */
-    static #opens({ removed, added }) {
-        const step = (/** @type {string} */ token) => Number(SourcePassages.#OPENING.includes(token)) - Number(SourcePassages.#CLOSING.includes(token));
-        const [before, after] = [removed, added].map((lines) => lines.flatMap(({ tokens }) => tokens).reduce((sum, token) => sum + step(token), 0));
-        return after - before;
+    /** @param {SourceNode} statement */
+    #isPrint(statement) {
+        const call = statement.name === "ExpressionStatement" ? statement.firstChild : statement;
+        const path = call?.name === "MacroInvocation" && call.firstChild;
+        return Boolean(path && SourcePassages.#PRINTS.includes(this.text.slice(path.from, path.to).replace("std::", "")));
     }
 }
