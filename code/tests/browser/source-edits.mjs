@@ -188,6 +188,8 @@ function places() {
     assert.deepEqual(linesOf("a.iter()\n.skip(b)\n.sum();", "a.iter()\n.sum();"), [2]);
     assert.deepEqual(linesOf("if a {\nb();\n}", "if a {\nb();\n}\nelse {\nc();\n}"), [4]);
     assert.deepEqual(linesOf("match a {\nB => c(),\n}", "match a {\nB => {\ndbg!(1);\nc()\n}\n}"), [2]);
+    const [[{ around }]] = compared("fn f() {\na();\n}", "fn f() {}").changes;
+    assert.deepEqual([around[0].text, around[1].text], ["{", "}"], "what is left of the line");
 }
 
 /** A trial has other lines than the editor, also if it leaves the file as it was. */

@@ -56,15 +56,15 @@ class ChangeList {
     }
 
     /** @param {SourceHunk} hunk @param {(place: CodePlace) => void} goTo */
-    static #listing({ diff, place, inside, ...hunk }, goTo) {
-        const [removed, added] = [ChangeList.#linesOf(diff.old, hunk.removed), ChangeList.#linesOf(diff.now, hunk.added)];
+    static #listing({ diff, place, inside, around = [], ...hunk }, goTo) {
+        const [removed, added] = [ChangeList.#linesOf(diff.old, hunk.removed), ChangeList.#linesOf(diff.now, hunk.added.length > 0 ? hunk.added : around)];
         const indent = Math.min(...[...removed, ...added].map(({ before }) => before.length - before.trimStart().length));
         const code = (/** @type {typeof added} */ lines) => {
             const rows = lines.map(({ before, own, after, isShared }) => make("code", {}, before.slice(indent), isShared ? make("mark", {}, own) : own, after));
             const further = rows.length > ChangeList.#MOST.lines + 1 ? rows.splice(ChangeList.#MOST.lines) : [];
             return [...rows, further.length > 0 && VerdictReport.fold(`${further.length} more lines`, make("div", {}, ...further))];
         };
-        const change = removed.length === 0 ? "added" : added.length === 0 ? "deleted" : "changed";
+        const change = removed.length === 0 ? "added" : hunk.added.length === 0 ? "deleted" : "changed";
         return make("div", { class: "report-hunk" },
             make("div", {}, `You have ${change} `, VerdictReport.link(place, goTo), inside && ", in ", inside && make("code", {}, inside), ":"),
             removed.length > 0 && ChangeList.row("original", ...code(removed)),

@@ -7,7 +7,8 @@
  * @typedef {{ old: SourcePassages, now: SourcePassages, steps: SourceStep[] }} SourceDiff
  *
  * A hunk is a step whose sides differ. Its place has a last line, unless it is a deletion.
- * @typedef {SourceStep & { diff: SourceDiff, place: CodePlace & { last?: number }, inside?: string }} SourceHunk
+ * A deletion from within a line has the tokens `around` it.
+ * @typedef {SourceStep & { diff: SourceDiff, place: CodePlace & { last?: number }, inside?: string, around?: SourceToken[] }} SourceHunk
  */
 
 class SourceEdit {
@@ -55,23 +56,26 @@ class SourceEdit {
     static #hunksOf(diff, tab) {
         const changed = diff.steps.filter(({ removed, added }) => SourcePassages.code(removed) !== SourcePassages.code(added));
         return changed.map((step) => {
-            const place = { tab, line: step.added[0]?.line ?? SourceEdit.#lineOfDeletion(diff, step), last: step.added.at(-1)?.line };
-            const names = step.added.length > 0 ? step.added.map((token) => diff.now.functionOf(token)) : [diff.old.functionOf(step.removed[0])];
-            return Object.assign(step, { diff, place, inside: names.find(Boolean) });
+            const { removed, added } = step;
+            if (added.length === 0) return Object.assign(step, { diff, inside: diff.old.functionOf(removed[0]) }, SourceEdit.#gapOf(diff, step, tab));
+            const place = { tab, line: added[0].line, last: added.at(-1)?.line };
+            return Object.assign(step, { diff, place, inside: added.map((token) => diff.now.functionOf(token)).find(Boolean) });
         }).sort((a, b) => a.place.line - b.place.line);
     }
 
     /**
-     * Returns the line at which code is commented out, or else the one after the gap.
-     * @param {SourceDiff} diff @param {SourceStep} step
+     * Locates a deletion: where its code is commented out, or else after the gap.
+     * @param {SourceDiff} diff @param {SourceStep} step @param {string} tab
      */
-    static #lineOfDeletion({ now, steps }, step) {
+    static #gapOf({ now, steps }, step, tab) {
         const isPair = (/** @type {SourceStep} */ { removed, added }) => removed.length > 0 && added.length > 0;
-        const from = steps.slice(0, steps.indexOf(step)).findLast(isPair)?.added.at(-1)?.from ?? 0;
-        const to = steps.slice(steps.indexOf(step)).find(isPair)?.added[0].from ?? now.text.length;
+        const previous = steps.slice(0, steps.indexOf(step)).findLast(isPair)?.added.at(-1);
+        const next = steps.slice(steps.indexOf(step)).find(isPair)?.added[0];
+        const [from, to] = [previous?.from ?? 0, next?.from ?? now.text.length];
         const [first, ...rest] = step.removed.filter(({ line }) => line === step.removed[0].line);
         const comment = now.text.slice(from + 1, to).indexOf(first.text + rest.map(({ lead, text }) => lead + text).join(""));
-        return comment >= 0 ? now.lineAt(from + 1 + comment).number : Math.min(now.lineAt(from).number + 1, now.lineAt(to).number);
+        const line = comment >= 0 ? now.lineAt(from + 1 + comment).number : Math.min(now.lineAt(from).number + 1, now.lineAt(to).number);
+        return { place: { tab, line }, around: previous && previous.line === next?.line ? [previous, next] : [] };
     }
 
     /** @param {string} before @param {string} after @returns {SourceDiff} */
