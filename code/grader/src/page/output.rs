@@ -59,6 +59,9 @@ pub(super) struct Verdict {
     pub(super) output: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) run: Option<JudgedRun>,
+    /// Whether `run` fails, and shrinking it has finished.
+    #[serde(rename = "isSmallest", skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_smallest: bool,
     /// The same run with the unedited algorithm.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) original: Option<JudgedRun>,
@@ -86,6 +89,7 @@ impl Verdict {
             tried: Vec::new(),
             output: String::new(),
             run: None,
+            is_smallest: false,
             original: None,
             same_runs: None,
             replay: None,

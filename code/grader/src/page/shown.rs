@@ -4,10 +4,13 @@ use super::output::{self, Judged, Outcome, Progress, Step, Verdict};
 use super::recording::{Part, Recording};
 use super::witness::Question;
 use super::{Runner, accident, witness};
-use crate::report::explain::smallest;
+use crate::report::explain::{Shrunk, shrunk};
 use crate::solution::guard::{ANSWERS, LEADS, NO_PANIC, SAME_AGAIN};
 use crate::verdict::charges::Why;
 use distsys::scenarios::{Guarantee, Run, Scenario};
+
+const GAVE_UP: &str =
+    "Shrinking gave up early, so this run may have faults and requests that play no part.";
 
 /// Returns a pass of the guarantees with these names. It has no headline yet.
 pub(super) fn passed(
@@ -49,8 +52,14 @@ pub(super) fn failed(
             let says =
                 &format!("A run breaks the guarantee that {}. Shrinking it …", guarantee.says);
             output::say("progress", &Progress { says, part: 1.0, steps });
-            let run = smallest(runner, run, name);
-            Ok(broken(runner, scenario, &run, guarantee))
+            let Shrunk { run, is_smallest } = shrunk(runner, run, name);
+            let mut verdict = broken(runner, scenario, &run, guarantee);
+            verdict.is_smallest = is_smallest;
+            // A run that cannot be repeated is never shrunk.
+            if !is_smallest && *guarantee != SAME_AGAIN {
+                verdict.remarks.push(GAVE_UP.into());
+            }
+            Ok(verdict)
         }
         Why::Died(how) => accident::verdict(runner, run, how),
         Why::Unfit(reason) => Err(reason.clone()),
@@ -78,7 +87,7 @@ fn broken(
         let advice = "A `HashMap` or `HashSet` has another order in every run, so use a `BTreeMap` or `BTreeSet`. Take times and random choices from `ctx`.";
         verdict.remarks.push(advice.into());
     }
-    show(&mut verdict, recording, "the smallest failing run that was found");
+    show(&mut verdict, recording, "a failing run");
     verdict.allow_replay(runner.index(), run);
     if runner.compares() && *guarantee != SAME_AGAIN {
         show_original(&mut verdict, runner, run, guarantee);

@@ -50,7 +50,7 @@ pub fn explain(
     let Why::Broken(guarantee) = &failure.why else {
         return Err("no guarantee is broken".to_string());
     };
-    let run = smallest(player, &failure.run, guarantee);
+    let Shrunk { run, .. } = shrunk(player, &failure.run, guarantee);
     let show = |names_faults| {
         let (run, guarantee) = (run.clone(), guarantee.clone());
         Task::Show { run, guarantee, events: None, colour, names_faults }
@@ -69,14 +69,22 @@ pub fn explain(
     }
 }
 
+/// The result of an attempt to shrink a run.
+pub(crate) struct Shrunk {
+    pub(crate) run: Run,
+    /// Whether shrinking has finished. Only then may a report call the run the smallest.
+    pub(crate) is_smallest: bool,
+}
+
 /// Shrinks a run. If that fails, the run stays as it is.
-pub(crate) fn smallest(player: &mut dyn Player, run: &Run, guarantee: &str) -> Run {
+pub(crate) fn shrunk(player: &mut dyn Player, run: &Run, guarantee: &str) -> Shrunk {
     if guarantee == SAME_AGAIN.name {
-        return run.clone();
+        return Shrunk { run: run.clone(), is_smallest: false };
     }
     match ask(player, Task::Shrink { run: run.clone(), guarantee: guarantee.to_string() }) {
-        Some(Answer::Smallest(run)) => run,
-        _ => run.clone(),
+        Some(Answer::Smallest(run)) => Shrunk { run, is_smallest: true },
+        Some(Answer::PartlyShrunk(run)) => Shrunk { run, is_smallest: false },
+        _ => Shrunk { run: run.clone(), is_smallest: false },
     }
 }
 

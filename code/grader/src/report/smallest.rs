@@ -6,6 +6,7 @@ use crate::solution::IS_FOREIGN;
 use crate::solution::guard::is_about_the_code;
 use crate::trials::assumptions::excuse;
 use crate::verdict::earliest::{first_showing, moments};
+use crate::verdict::task::Answer;
 use distsys::scenarios::{AnyWorld, Run, Scenario, drawn};
 use distsys::search::Smallest;
 use distsys::sim::{EventId, Fault, Move, Script, What};
@@ -16,8 +17,8 @@ use std::collections::BTreeSet;
 const BUDGET: usize = if IS_FOREIGN { 600_000 } else { 2_000_000 };
 const LONGEST: usize = 150_000;
 
-/// Returns the smallest run found that breaks the guarantee.
-pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Run, String> {
+/// Shrinks a run that breaks the guarantee. The answer says whether shrinking has finished.
+pub(crate) fn shrink(scenario: &Scenario, run: &Run, guarantee: &str) -> Result<Answer, String> {
     let promise = scenario.promises.iter().find(|it| it.name == guarantee);
     let kind = promise.map_or(Kind::Safety, |it| it.kind);
     let mut world = scenario.open(run)?;
@@ -38,19 +39,21 @@ pub(crate) fn smallest(scenario: &Scenario, run: &Run, guarantee: &str) -> Resul
     let left = if is_late { BUDGET / 5 } else { BUDGET };
     let mut trials =
         Trials { scenario, guarantee, kind, keeps_to_model, flaws, length, left, failing };
-    let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?.run;
-    trials.failing.push(trials.as_played(&best));
+    let best = Smallest::played_by(scenario, run, guarantee, &mut |run| trials.play(run))?;
+    trials.failing.push(trials.as_played(&best.run));
     // The trials did not give the nodes more time, as a grading does. A caller that stops opening runs must check this itself.
     let stays_broken =
         |run: &&Run| run.verdict(scenario).ok().is_none_or(|it| it.violation(guarantee).is_some());
     let smallest = trials.failing.iter().rfind(stays_broken).unwrap_or(run).clone();
+    let is_finished = !best.cut_off && trials.left > 0 && trials.failing.last() == Some(&smallest);
     // These few trials are worth their cost even if shrinking has used up the budget.
     trials.left = BUDGET;
     let mut fails = |run: &Run| {
         trials.play(run).is_some()
             && run.verdict(scenario).is_ok_and(|it| it.violation(guarantee).is_some())
     };
-    Ok(plainer(scenario, smallest, &mut fails))
+    let plain = plainer(scenario, smallest, &mut fails);
+    Ok(if is_finished { Answer::Smallest(plain) } else { Answer::PartlyShrunk(plain) })
 }
 
 /// Something that can make a failing run misleading.

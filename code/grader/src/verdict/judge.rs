@@ -239,7 +239,7 @@ impl Grading<'_> {
     fn shrink(&mut self, run: &Run, guarantee: &str) -> Run {
         let shrink = Task::Shrink { run: run.clone(), guarantee: guarantee.to_string() };
         match self.player.play(vec![shrink], &|_| false).pop() {
-            Some(Answer::Smallest(run)) => run,
+            Some(Answer::Smallest(run) | Answer::PartlyShrunk(run)) => run,
             _ => run.clone(),
         }
     }

@@ -114,6 +114,8 @@ pub enum Answer {
     Withstood(Tried),
     /// The smallest run.
     Smallest(Run),
+    /// The run that shrinking had reached when it gave up.
+    PartlyShrunk(Run),
     /// The description of the run.
     Shown(Box<Shown>),
     /// The run is over.

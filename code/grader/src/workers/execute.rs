@@ -2,7 +2,7 @@
 
 use crate::report::budget::cost;
 use crate::report::shown::Show;
-use crate::report::smallest::smallest;
+use crate::report::smallest::shrink;
 use crate::solution::guard::{ANSWERS, FLOOD, LEADS, SAME_AGAIN};
 use crate::solution::limits;
 use crate::trials::Trials;
@@ -83,9 +83,7 @@ pub fn carry_out(scenario: &Scenario, task: Task, on_progress: &mut dyn FnMut(An
                 found_nothing,
             )
         }
-        Task::Shrink { run, guarantee } => {
-            smallest(scenario, &run, &guarantee).map(Answer::Smallest)
-        }
+        Task::Shrink { run, guarantee } => shrink(scenario, &run, &guarantee),
         Task::Show { run, guarantee, events, colour, names_faults } => {
             Show { run: &run, guarantee: &guarantee, events, colour, names_faults }.answer(scenario)
         }

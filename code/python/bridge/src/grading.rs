@@ -71,7 +71,9 @@ impl Nodes {
                     run.verdict(&self.0).is_ok_and(|it| it.violation(guarantee).is_some())
                 };
                 match answer {
-                    Answer::Smallest(small) if !fails(&small) => Answer::Smallest(run.clone()),
+                    Answer::Smallest(small) | Answer::PartlyShrunk(small) if !fails(&small) => {
+                        Answer::PartlyShrunk(run.clone())
+                    }
                     answer => answer,
                 }
             }

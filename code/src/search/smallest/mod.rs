@@ -96,9 +96,11 @@ impl Smallest {
 fn shrunk(mut trials: Trials) -> Result<Smallest, String> {
     parameters::search(&mut trials);
     trials.record_draws();
-    // One pass can enable another, so all are repeated until the run stays the same.
-    loop {
-        let before = trials.best.clone();
+    // One pass can enable another, so all are repeated. One can also undo another: rounding moves a
+    // fault later, and `earlier` moves it back. So the search ends at any run that it has had.
+    let mut visited = Vec::new();
+    while !visited.contains(&trials.best) {
+        visited.push(trials.best.clone());
         leave_out::after_violation(&mut trials);
         leave_out::kinds(&mut trials);
         if trials.play.is_some() {
@@ -113,8 +115,6 @@ fn shrunk(mut trials: Trials) -> Result<Smallest, String> {
         leave_out::nodes(&mut trials);
         parameters::lower(&mut trials);
         simplify::simplify(&mut trials);
-        if trials.best == before {
-            return Ok(trials.end());
-        }
     }
+    Ok(trials.end())
 }

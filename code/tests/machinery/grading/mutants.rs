@@ -257,7 +257,8 @@ fn is_rejected(found: &Found, template: &Template, mutant: &Mutant) -> bool {
             return step.runs;
         }
         let shrink = Task::Shrink { run: found.run.clone(), guarantee: found.guarantee.clone() };
-        let Answer::Smallest(run) = carry_out(&scenario, shrink, &mut |_| {}) else { panic!() };
+        let answer = carry_out(&scenario, shrink, &mut |_| {});
+        let (Answer::Smallest(run) | Answer::PartlyShrunk(run)) = answer else { panic!() };
         class_of(&run, scenario.parameters(&run.parameters).expect("they fit").nodes())
     };
     let charged = step_of(template.steps, found.step - 1, (&scenario, &found.guarantee), smallest);

@@ -179,6 +179,22 @@ fn a_failure_comes_with_its_smallest_run_which_can_be_taken_over() {
     );
 }
 
+/// Rounding moves the crash later, and another pass of the shrinker moves it back.
+#[test]
+fn shrinking_finishes_even_if_its_passes_undo_each_other() {
+    let aborts = "Some(_) => node.decide(tx, Outcome::Abort, ctx)";
+    let edit = Edit::of("two_phase_commit", &[("Some(_) => node.tell(tx, ctx)", aborts)]);
+    let verdict = edit.expect("broken", "already decided");
+    assert_eq!(verdict["isSmallest"], true, "{}", verdict["remarks"]);
+    let records = list(&verdict["run"]["trace"]["records"]);
+    let count = |kind: &str| {
+        // A node that takes no part crashes at time 0.
+        let later = records.iter().filter(|record| record["at"] != 0);
+        later.filter(|record| record["what"].get(kind).is_some()).count()
+    };
+    assert_eq!(["Request", "Crash", "Duplicate", "Cut"].map(count), [2, 1, 0, 0]);
+}
+
 #[test]
 fn an_algorithm_without_a_project_is_searched() {
     let verdict = Edit::of("lamport_clock", &[]).expect("holds", "runs");
