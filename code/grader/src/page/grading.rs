@@ -55,26 +55,19 @@ pub(super) fn verdict(
         },
     };
     verdict.remarks.extend(played_smaller(smaller).filter(|_| grade.failure.is_none()));
-    if let (Some(Failure { why: Why::Broken(guarantee), .. }), Some(run)) =
-        (&grade.failure, &verdict.run)
-    {
-        let failure = (&**guarantee, &*run.trace.records);
-        correct(&mut steps, steps_in_run((template, scenario), failure));
+    if let (Some(Failure { why: Why::Broken(_), .. }), Some(run)) = (&grade.failure, &verdict.run) {
+        correct(&mut steps, steps_in_run(template, &run.trace.records));
     }
     verdict.steps = steps;
     verdict.tried = results.tried();
     Ok(verdict)
 }
 
-/// Makes the steps agree with the failing run that is shown.
+/// Makes the step that fails agree with the run that is shown.
 fn correct(steps: &mut [output::Step], in_run: Vec<StepInRun>) {
-    for (step, StepInRun { is_refuted, failure, is_described }) in steps.iter_mut().zip(in_run) {
-        match step.is {
-            "passed" if is_refuted => step.is = "not fully tried",
-            "failed" => {
-                (step.failure, step.about) = (failure, if is_described { step.about } else { "" });
-            }
-            _ => {}
+    for (step, StepInRun { failure, is_described }) in steps.iter_mut().zip(in_run) {
+        if step.is == "failed" {
+            (step.failure, step.about) = (failure, if is_described { step.about } else { "" });
         }
     }
 }
@@ -111,7 +104,8 @@ impl Results {
                 None if running == Some(index) => "running",
                 None => "not graded",
             };
-            output::Step { name: step.name, about: step.wanted, failure: "fails", is }
+            let why = self.steps.get(&index).and_then(|result| result.untried.first().cloned());
+            output::Step { name: step.name, about: step.wanted, failure: "fails", is, why }
         });
         steps.collect()
     }

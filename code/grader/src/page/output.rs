@@ -138,6 +138,9 @@ pub(super) struct Step {
     pub(super) about: &'static str,
     pub(super) failure: &'static str,
     pub(super) is: &'static str,
+    /// The reason why it gets no tick, although it has not failed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) why: Option<String>,
 }
 
 #[derive(Serialize)]

@@ -1,8 +1,6 @@
 //! Makes a page's list of steps agree with the failing run that is shown below it.
 
-use crate::verdict::charges::judged;
 use distsys::layer::{MILLIS, Time};
-use distsys::scenarios::Scenario;
 use distsys::sim::trace::Loss;
 use distsys::sim::{Record, Text, What};
 use serde::Serialize;
@@ -16,25 +14,16 @@ pub(crate) const USUAL_DELAY: Time = 10 * MILLIS;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StepInRun {
-    /// Whether it gets no tick, because its name may state the guarantee that is broken.
-    pub is_refuted: bool,
-    /// Its label if it is the step that fails.
+    /// The words after its name if it is the step that fails.
     pub failure: &'static str,
     /// Whether the run has the faults that its description names. Shrinking may have removed them.
     pub is_described: bool,
 }
 
-/// Returns what a run with these records means for each step, if it breaks this guarantee.
-pub fn steps_in_run(
-    (template, scenario): (&Template, &Scenario),
-    (guarantee, records): (&str, &[Record<Text>]),
-) -> Vec<StepInRun> {
+/// Returns what a failing run with these records means for each step.
+pub fn steps_in_run(template: &Template, records: &[Record<Text>]) -> Vec<StepInRun> {
     let (class, failure) = worst_fault(records);
-    let in_run = |step: &templates::Step| StepInRun {
-        is_refuted: judged(step, scenario).iter().any(|it| it == guarantee),
-        failure,
-        is_described: step.runs <= class,
-    };
+    let in_run = |step: &templates::Step| StepInRun { failure, is_described: step.runs <= class };
     template.steps.iter().map(in_run).collect()
 }
 
@@ -87,15 +76,8 @@ mod tests {
         let template = Template::named("abd").unwrap();
         let scenario = worked(template).unwrap();
         let trace = Run::new(&scenario, 0).with_script(script).played_trace(&scenario).unwrap();
-        let all = steps_in_run((template, &scenario), ("registers::linearizable", &trace.records));
+        let all = steps_in_run(template, &trace.records);
         template.steps.iter().map(|it| it.name).zip(all).collect()
-    }
-
-    #[test]
-    fn a_step_that_is_named_after_the_broken_guarantee_has_no_tick() {
-        let steps = steps(Script::calm());
-        assert!(steps["never goes back in time"].is_refuted);
-        assert!(steps["reads what it wrote"].is_refuted, "not even a step without faults");
     }
 
     #[test]

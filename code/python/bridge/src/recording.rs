@@ -31,7 +31,7 @@ pub(crate) fn record(project: Project, run: &Run, guarantee: &str) -> Result<Val
     let omitted = if is_standstill || proven.is_none() { all.len() } else { 0 };
     let trace = world.trace();
     Ok(json!({
-        "steps": steps_in_run((project.template, scenario), (guarantee, &trace.records)),
+        "steps": steps_in_run(project.template, &trace.records),
         "scenario": scenario.name,
         "trace": trace,
         "omitted": omitted.saturating_sub(world.records()),

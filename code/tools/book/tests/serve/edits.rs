@@ -193,6 +193,8 @@ fn shrinking_finishes_even_if_its_passes_undo_each_other() {
         later.filter(|record| record["what"].get(kind).is_some()).count()
     };
     assert_eq!(["Request", "Crash", "Duplicate", "Cut"].map(count), [2, 1, 0, 0]);
+    let steps = Vec::from_iter(list(&verdict["steps"]).iter().map(|step| &step["is"]));
+    assert_eq!(steps, ["passed", "passed", "passed", "failed", "not graded"]);
 }
 
 #[test]
