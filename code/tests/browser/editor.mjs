@@ -219,6 +219,7 @@ async function testTools({ open, test, barriers }) {
         const types = await codeOf(box);
         assert.match(types, /pub type Timestamp/);
         assert.match(types, /pub struct PerNode.*pub fn iter/s, "a comment names this type");
+        assert.match(types, /pub struct BTreeMap.*fn insert.*fn remove.*fn contains_key/s);
         assert.doesNotMatch(types, /MultiValueMap/);
         await page.keyboard.type("x");
         assert.equal(await codeOf(box), types);

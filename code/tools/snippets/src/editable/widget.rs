@@ -9,6 +9,9 @@ use super::{Editor, Program};
 use crate::playground::LOCAL_ONLY;
 use crate::run_buttons::{Breadth, Button, Buttons};
 
+/// The end of the tab *Types*, for readers who know little Rust.
+const COLLECTIONS: &str = include_str!("collections.txt");
+
 /// The replacement of a directive.
 #[derive(Default)]
 pub struct Widget {
@@ -54,6 +57,7 @@ pub fn widget(
         .iter()
         .map(|it| json!({ "path": it.path, "tab": it.tab, "module": it.module, "text": it.text }));
     let starter = editor.starter.as_ref().and(program.files.get(1));
+    let types = starter.and_then(|file| buttons.declarations(&with_quoted_types(&file.text)));
     let data = json!({
         "main": editor.main,
         "files": files.collect::<Vec<_>>(),
@@ -63,7 +67,7 @@ pub fn widget(
         "judge": judge.data,
         "isSlow": editor.is_slow,
         "isExercise": editor.starter.is_some(),
-        "types": starter.and_then(|file| buttons.declarations(&with_quoted_types(&file.text))),
+        "types": types.map(|of_library| of_library + COLLECTIONS),
     });
     let name = sha256(data.to_string(), 16);
     let script = format!("((window.notebook ??= {{}}).programs ??= {{}})[\"{name}\"] = {data};\n");
