@@ -180,6 +180,30 @@ async function testLinks({ open, test }) {
         assert.match(await stored(), / {8}if let/);
     });
 
+    await test("editor: a notice calls the code of a link a draft or an edit only while it is one", async () => {
+        const { page } = await open(FIFO);
+        const box = page.locator("[data-name=fifo_link]");
+        const notices = () => box.locator(".program-notice span").allInnerTexts();
+        const follow = async () => {
+            await page.goto(new URL("#edit=fifo_link&find=while+let&put=if+let", page.url()).href);
+            await box.getByText("We have changed one word").waitFor();
+        };
+        await follow();
+        await press(box, "Undo changes");
+        assert.deepEqual(await notices(), []);
+        await retype(box, "while let", "/* mine */ while let");
+        assert.match(String(await notices()), /is now your draft/);
+        await follow();
+        await press(box, "Undo changes");
+        assert.deepEqual(await notices(), ["This is the original code. You have another draft of fifo.rs."]);
+        await retype(box, "while let", "/* further */ while let");
+        assert.match(String(await notices()), /only this page's address has this edit/);
+        page.once("dialog", (dialog) => void dialog.accept());
+        await press(box, "Keep as my draft");
+        await press(box, "Undo changes");
+        assert.deepEqual(await notices(), []);
+    });
+
     await test("editor: a link to Python opens as a further draft", async () => {
         const { page } = await open("python/fifo-link");
         const box = page.locator(".python-project");
@@ -228,6 +252,16 @@ async function testTools({ open, test, barriers }) {
         await page.goto(new URL("../ch02-models/2.3-nodes-and-networks.html", page.url()).href);
         const roles = await (await opened(box)).locator(".program-tabs small").allInnerTexts();
         assert.deepEqual([...new Set(roles)], ["your code", "library, read-only", "supporting code", "test helper", "test harness"]);
+    });
+
+    await test("editor: a draft opens at the reader's first change", async () => {
+        const { page } = await open(FIFO);
+        const box = await opened(page.locator(".editable-program[data-draft]").first());
+        await retype(box, "// TODO: Buffer the message.", "let mine = 1; //");
+        await page.reload();
+        const { text, from } = await stateOf(await opened(box));
+        assert.match(text.slice(from).split("\n")[0], /mine/);
+        await inView(box.locator(".cm-line", { hasText: "let mine" }));
     });
 
     await test("editor: Stop and a new Run abort the old run, whose verdict is not shown", async () => {

@@ -180,9 +180,10 @@ class CodeEditor {
         this.scrollTo(anchor, distance);
     }
 
-    /** Moves the cursor to the first gap that is left in a starter. */
-    selectGap() {
-        this.select(Math.max(0, this.text().search(CodeEditor.#GAP)));
+    /** Moves the cursor to the reader's first change of a starter, or else to its first gap. */
+    selectWork() {
+        const [change] = editorLibraries.presentableDiff(this.#options.original, this.text(), CodeEditor.#DIFF);
+        this.select(change?.fromB ?? Math.max(0, this.text().search(CodeEditor.#GAP)));
     }
 
     /** Selects the word at the cursor. */

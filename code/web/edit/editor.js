@@ -57,10 +57,10 @@ class ProgramEditor {
         this.#showStart();
     }
 
-    /** Moves past the imports and types, to a starter's first gap or an algorithm's first handler. */
+    /** Moves past the imports and types, to the reader's work, a starter's first gap or an algorithm's first handler. */
     #showStart() {
         const { editor } = this.tabs.current;
-        if (this.#program.isExercise) return editor.selectGap();
+        if (this.#program.isExercise || this.#editedTabs().some((tab) => tab === this.tabs.current)) return editor.selectWork();
         const handler = Math.max(0, editor.text().search(ProgramEditor.#HANDLER));
         editor.select(handler, handler, 0);
     }
@@ -82,6 +82,10 @@ class ProgramEditor {
     /** The same for a notice that is no warning. @param {string} text @param {HTMLButtonElement[]} buttons */
     invite(text, ...buttons) {
         this.#aboutLink.replaceChildren(Object.assign(ProgramEditor.#notice(text, ...buttons), { role: "status", className: "program-notice program-invitation" }));
+    }
+
+    removeNotice() {
+        this.#aboutLink.replaceChildren();
     }
 
     /** @param {string} text @param {HTMLButtonElement[]} buttons */

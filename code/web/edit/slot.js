@@ -165,21 +165,31 @@ class EditorSlot {
         linked.forEach((draft, index) => draft.become(this.#drafts[index]));
         this.#hasEditedLink = false;
         EditLink.forget();
-        this.#editor?.invite("This code is now your draft, which this browser keeps.");
-        this.#editor?.tabs.current.editor.focus();
+        const panel = this.#editor;
+        let wasStored = false;
+        const tell = () => {
+            const isStored = linked.some((draft) => draft.isEdited) && !linked.some((draft) => draft.isUnsaved);
+            if (!isStored) panel?.removeNotice();
+            else if (!wasStored) panel?.invite("This code is now your draft, which this browser keeps.");
+            wasStored = isStored;
+        };
+        tell();
+        for (const draft of linked) draft.addEventListener("change", tell);
+        panel?.tabs.current.editor.focus();
     }
 
     /** Lets an edit of a link's code survive a reload, without replacing the reader's own draft. @param {ProgramDraft[]} linked @param {HTMLButtonElement[]} choices */
     #keepInAddress(linked, choices) {
         const files = this.#program.files.flatMap(({ module }, index) => (linked[index].isEdited ? [[module, linked[index].text]] : []));
         EditLink.remember(this.#box.dataset.name ?? "", Object.fromEntries(files));
-        if (!this.#hasEditedLink) this.#editor?.notify(this.#onlyInAddress(linked), ...choices);
-        this.#hasEditedLink = true;
+        if (!this.#hasEditedLink || files.length === 0) this.#editor?.notify(this.#onlyInAddress(linked), ...choices);
+        this.#hasEditedLink = files.length > 0;
     }
 
     /** @param {ProgramDraft[]} linked */
     #onlyInAddress(linked) {
-        return `You have another draft of ${this.#lostBy(linked).join(", ")}, so only this page's address has this edit until you keep it.`;
+        const other = `You have another draft of ${this.#lostBy(linked).join(", ")}`;
+        return linked.some((draft) => draft.isEdited) ? `${other}, so only this page's address has this edit until you keep it.` : `This is the original code. ${other}.`;
     }
 
     #showOwnDrafts() {

@@ -54,7 +54,7 @@ class PythonEditor {
         if (agrees) {
             [this.stored, this.isUnsaved] = [key ? { key, text } : undefined, false];
             this.code.open(text);
-            this.code.selectGap();
+            this.code.selectWork();
             fill(this.notice);
         }
         this.list();
