@@ -225,6 +225,24 @@ async function takingOver(page) {
     assert.equal(await view.getByText("Copy link").count(), 0);
 }
 
+/** Expects a stored value to read as the viewer's label of a packet has it. @param {Page} page */
+async function storedValues(page) {
+    const set = (/** @type {string} */ value) => `Set(OpId { client: 0, number: 0 }, 'x', ${value})`;
+    for (const [scenario, value] of [
+        ["quorum", "Stamped { stamp: Timestamp(1, 2), value: Some(1) }"],
+        ["quorum", "Stamped { stamp: Timestamp(3, 0), value: None }"],
+        ["abd", "Stamped { stamp: 2, value: Some(7) }"],
+    ]) {
+        const packet = { id: "A>B#1", packet: set(value) };
+        const records = [record(0, A, "Start"), record(0, B, "Start"), record(0, A, { Send: packet }, 0),
+            record(5, B, { Receive: packet }, 2), record(5, B, { Store: { changes: [`Has('x', ${value})`] } }, 3)];
+        const states = [[1, B, "Replica { registers: {} }"], [3, B, `Replica { registers: {'x': ${value}} }`]];
+        const text = await caption(await show(page, { scenario, trace: { version: 1, nodes: 2, records }, states, printed: [], marked: [3] }));
+        const [, label] = /"set x to (.*?)"/.exec(text) ?? [];
+        assert.ok(text.includes(`B stores has ('x', ${label})`) && text.includes(`{'x': ${label}}`), text);
+    }
+}
+
 /** @param {any} viewer */
 function allScenarios(viewer) {
     const renamed = (/** @type {string} */ json) => json.replace(/\b[A-Z][a-z]\w+(?=\(| \{)/g, "My$&");
@@ -286,6 +304,7 @@ export async function testRunView({ newPage, folder, test }) {
         "a cut is one row": cuts,
         "values have the lesson's names and durations, roles are true, and constants are folded": language,
         "a field has no Some and no negative time, but its strings stay as they are": plainValues,
+        "a stored value reads as it does in a packet": storedValues,
         "a history that is not linearizable has its bars from the start": operations,
         "every node is visible on a laptop, and the labels can be read on a phone": fitting,
         "taking over leaves the address as it is": takingOver,

@@ -1,5 +1,5 @@
 // Groups the records of a judged run into events, describes them, and picks the main ones.
-/* global EventPath, labList */
+/* global EventPath, labList, RunValues */
 /* exported RunEvents */
 
 class RunEvents {
@@ -32,6 +32,8 @@ class RunEvents {
         this.#run = run;
         this.#overview = overview;
         this.#records = run.trace.records.map(RunEvents.#read);
+        // A write has no label in the picture, so its sentence has the value in full.
+        overview.sentences = overview.sentences.map((text, index) => (text && this.#records[index].kind === "Store" ? RunValues.plain(text) : text));
         this.#hidden = new Set(overview.hidden);
         this.#trips = new Map(overview.trips.map((trip) => [trip.id, trip]));
         this.#group();

@@ -6,6 +6,8 @@ class RunValues {
     static #TOKEN = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|\bSome\((?!None\))|[()]/g;
     /** A string, a character, a bracket or a comma. */
     static #PUNCTUATION = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])'|[()[\]{}⟨⟩,]/g;
+    /** A string, or a value with its timestamp, whose node is a number or a letter. */
+    static #STAMPED = /"(?:\\.|[^"\\])*"|\b(stamped|last writer wins) \(stamp: (?:timestamp )?\(?(\d+)(?:, (\w+)\))?, value: ([^()]*)\)/g;
 
     /** Rewrites the items of a field. Times count from the start of the run, so an unsigned one may look negative. @param {StateField} field */
     static ofField(field) {
@@ -14,7 +16,7 @@ class RunValues {
         return { ...field, items: field.items.map(RunValues.plain).map(signed) };
     }
 
-    /** Writes `Some(x)` as `x`. @param {string} text */
+    /** Writes `Some(x)` as `x`, and a value with a timestamp as the labels of packets do. @param {string} text */
     static plain(text) {
         /** For each open parenthesis, whether it is left out. @type {boolean[]} */
         const open = [];
@@ -22,7 +24,15 @@ class RunValues {
             if (token === ")") return open.pop() ? "" : token;
             if (token.endsWith("(")) open.push(token !== "(");
             return token === "Some(" ? "" : token;
-        });
+        }).replace(RunValues.#STAMPED, RunValues.#dated);
+    }
+
+    /** Writes a match of `#STAMPED` as in `1 (t1C)`. The first node is not named. @param {string[]} match */
+    static #dated(...[whole, type, count, node = "A", value]) {
+        if (!type) return whole;
+        const letter = /\d/.test(node) ? String.fromCharCode("A".charCodeAt(0) + Number(node)) : node;
+        const none = type === "stamped" ? "nothing" : "removed";
+        return `${value === "None" ? none : value} (t${count}${letter === "A" ? "" : letter})`;
     }
 
     /**
