@@ -247,7 +247,7 @@ export async function testPython(tools) {
 
     for (const { project, mistake, signs, fault } of [
         { project: "fifo-link", mistake: ["while (", "logging.info('mistaken')\n        if ("], signs: "pfnnn" },
-        { project: "abd", mistake: ['self.store("replica", self.replica)', "logging.info('mistaken')"], signs: "nnnfn", fault: "B crashes" },
+        { project: "abd", mistake: ['self.store("replica", self.replica)', "logging.info('mistaken')"], signs: "pppfn", fault: "B crashes" },
     ]) {
         await test(sweep(`any number of cores finds the same run, which is tried first the next time (${project})`, project === "fifo-link"), async (page) => {
             const code = `import logging\nlogging.basicConfig(level="INFO")\n${solution(project).replace(...mistake)}`;
@@ -269,7 +269,7 @@ export async function testPython(tools) {
             }
             await page.locator(".run-view-output").getByText("INFO:root:mistaken").first().waitFor();
             await press(page, "Grade all steps");
-            await page.getByText(fault ? "0 of 5 steps passed, 3 undecided" : "1 of 5 steps passed").waitFor(AT_LENGTH);
+            await page.getByText(fault ? "3 of 5 steps passed" : "1 of 5 steps passed").waitFor(AT_LENGTH);
         }, project);
     }
 

@@ -110,7 +110,7 @@ export function untruths(verdict, edits, report) {
     const added = edits.flatMap(([, old, text]) => linesOf(text).filter((line) => isCode(line) && !linesOf(old).includes(line)));
     const packet = /^[^:]*: \S+(?: \([^)]*\))? receives (?:a copy of )?"(.*)" from/.exec(contrasts[0]?.says ?? "")?.[1];
     return [
-        ...red.filter((label) => verdict.steps.some(({ name }) => name === label)).map((label) => `a red step has its own name: ${label}`),
+        ...red.filter((label) => !verdict.steps.some(({ name }) => label.startsWith(`${name} (fails`))).map((label) => `a red step lacks its name or its failure: ${label}`),
         ...falseHeadline(verdict, headline),
         ...contrasts.flatMap((contrast) => [...falseContrast(verdict, contrast)]),
         ...faults.flatMap((fault) => [...falseFault(verdict, fault)]),

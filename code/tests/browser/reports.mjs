@@ -154,6 +154,51 @@ async function foldedEvents(page) {
     assert.deepEqual(await shown(), events.map(({ says }) => says));
 }
 
+/** @param {Page} page */
+async function namedSteps(page) {
+    const steps = [
+        { name: "commits", is: "passed" },
+        { name: "agrees", is: "not fully tried", why: "a check has used up its budget in most runs" },
+        { name: "waits", is: "not fully tried" },
+        { name: "recovers", is: "failed", failure: "fails with a crash", about: "It keeps its word." },
+    ];
+    // The report on an edit leaves out the aim of the step, but not the reasons.
+    await page.evaluate(`report.show(${JSON.stringify({ ...BROKEN, steps })}, { edit: [] })`);
+    assert.deepEqual(await page.locator(".report-steps strong").allInnerTexts(), ["commits", "agrees (undecided)", "waits (undecided)", "recovers (fails with a crash)"]);
+    assert.deepEqual(await page.locator(".report-steps p").allInnerTexts(), [
+        "Step 2 is undecided, because a check has used up its budget in most runs.",
+        "Step 3 is undecided, because a run breaks a guarantee that is also checked there, or cannot be checked.",
+    ]);
+}
+
+/** @param {Page} page */
+async function smallestRun(page) {
+    await page.evaluate('window.RunView = { open: (run) => Promise.reject(new Error(run.about)) }');
+    const run = { about: "the smallest failing run" };
+    for (const [verdict, expected] of /** @type {[object, string][]} */ ([
+        [{ run }, "a failing run"],
+        [{ run: { ...run, accident: "panic" }, outcome: "accident" }, "a failing run"],
+        [{ run, isSmallest: true }, "the smallest failing run that was found"],
+        [{ run: { about: "a run without faults" }, outcome: "holds" }, "a run without faults"],
+    ])) {
+        await page.evaluate(`report.show(${JSON.stringify({ ...BROKEN, judge: "thorough", ...verdict })})`);
+        assert.equal((await page.locator(".report-run").innerText()).split(": ")[1], `${expected}.`);
+    }
+}
+
+/** @param {Page} page */
+async function strayBraces(page) {
+    const loop = "fn f() {\n    let a = 1;\n    while a > 1 {\n        f();\n";
+    for (const [node, expected] of /** @type {[string, number][]} */ ([
+        [`${loop}}\n\nfn g() {}`, 3],
+        [`${loop}    }\n    }\n}\n\nfn g() {}`, 1],
+        [`fn g() {}\n${loop}    }\n\nfn h() {}`, 2],
+    ])) {
+        const { places } = await judge(page, "", node);
+        assert.deepEqual([places[0].tab, places[0].line], ["node.rs", expected], node);
+    }
+}
+
 /**
  * @param {object} tools
  * @param {(path: string) => Promise<Page>} tools.visit opens a page whose Playground is the stand-in
@@ -168,6 +213,9 @@ export async function testReports({ visit, test, url }) {
         "verdicts are found in any output, and the rest of it is kept": randomOutputs,
         "a local pass needs both judges, and a quick pass says that it is one": twoJudges,
         "places lead to tabs, texts stay text, and a verdict stands without its picture": placesAndText,
+        "a step keeps its name, and an undecided one says why": namedSteps,
+        "a run is called the smallest only if its shrinking has finished": smallestRun,
+        "a missing or stray brace leads to its block, not to the end of the file": strayBraces,
         "a list shows the faults, and every event can be reached": foldedEvents,
     };
     for (const [name, body] of Object.entries(tests)) {

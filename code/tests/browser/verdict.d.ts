@@ -33,6 +33,8 @@ interface Verdict {
     output?: string;
     /** The run that fails, or else one that passes. */
     run?: JudgedRun;
+    /** Whether `run` fails, and shrinking it has finished. */
+    isSmallest?: boolean;
     /** The same run with the unedited algorithm, if the judge was asked to compare. */
     original?: JudgedRun;
     /** The number of runs that were compared with the original's, if all of them were equal. */
@@ -51,8 +53,10 @@ interface CodePlace {
 interface VerdictStep {
     name: string;
     about?: string;
-    /** Its label if it fails. Its name may be a guarantee that holds. */
+    /** The words after its name if it fails, such as "fails with a crash". */
     failure?: string;
+    /** The reason why it is "not fully tried". */
+    why?: string;
     is: "not graded" | "running" | "passed" | "not fully tried" | "failed";
 }
 

@@ -22,6 +22,9 @@ class RustDiagnostics {
         { message: /memory allocation of \d+ bytes failed$/m, headline: "The program ran out of memory. Does a collection grow without end?" },
     ];
 
+    /** The labels with which rustc points from the end of a file to the bracket at fault, the most precise first. */
+    static #BRACKET_LABELS = ["this delimiter might not be properly closed", "missing open", "unclosed delimiter"];
+
     #tabs;
     #code;
 
@@ -44,13 +47,24 @@ class RustDiagnostics {
             const named = Array.from(error.matchAll(/^ *(?:-->|:::) (.*)/gm), ([, text]) => this.#placeOf(text));
             const place = named.find(Boolean);
             const isNew = !places.some((it) => it.tab === place?.tab && it.line === place?.line && it.message === message);
-            if (place && isNew) places.push({ ...place, message });
+            if (place && isNew) places.push({ ...place, message, ...RustDiagnostics.#bracketIn(error) });
             suspects.push(this.#suspectTypes(message));
         }
         // A program without nodes may use any type.
         const types = /\bLayer\b/.test(this.#code) ? suspects.join(" ") : "";
         const remarks = RustDiagnostics.#UNFIT.filter(({ type }) => type.test(types)).map(({ advice }) => advice);
         return { outcome: "invalid", headline: "The code does not compile.", remarks, places, output };
+    }
+
+    /** Returns the line of the bracket that an error suspects, if it is about one without a partner. @param {string} error */
+    static #bracketIn(error) {
+        if (!/^error: (this file contains an unclosed|unexpected closing) delimiter/.test(error)) return undefined;
+        const quoted = error.slice(error.indexOf("\n"));
+        const label = RustDiagnostics.#BRACKET_LABELS.find((words) => quoted.includes(words));
+        // A label stands below the line that it is about.
+        const above = label ? quoted.slice(0, quoted.lastIndexOf(label)) : "";
+        const [, line] = [...above.matchAll(/^ *(\d+) +\|/gm)].at(-1) ?? [];
+        return line ? { line: Number(line), column: undefined, message: "a bracket in this line or in its block has no partner" } : undefined;
     }
 
     /** Returns the verdict on a program that failed without giving one. @param {string} output @param {string} [reason] @returns {Verdict} */

@@ -11,6 +11,9 @@ class VerdictReport {
     /** The least height of the list of changes in pixels, which is enough for the first of them. */
     static #LEAST_CHANGES = 100;
 
+    /** Why a step is undecided, if the judge does not say. */
+    static #UNDECIDED = "a run breaks a guarantee that is also checked there, or cannot be checked";
+
     /** @type {Record<Verdict["outcome"], string>} */
     static #STATUS = {
         holds: "Every guarantee holds in these runs.",
@@ -84,7 +87,7 @@ class VerdictReport {
         const { outcome, headline, broken, remarks, places, guarantees, steps, run } = verdict;
         this.clear(steps ?? []);
         // The aim of the step is a task for one who writes the algorithm, but would distract from an edit. Above an explained run, it would read as the violation.
-        if (edit || (explain && broken)) this.#steps.querySelector("p")?.remove();
+        if (edit || (explain && broken)) this.#steps.querySelector(".report-aim")?.remove();
         this.element.hidden = false;
         this.element.dataset.outcome = outcome;
         fill(this.#places, ...this.places(places ?? []));
@@ -119,13 +122,15 @@ class VerdictReport {
     }
 
     /** @param {JudgedRun} run @param {Verdict} verdict @param {ConstructorParameters<typeof SourceEdit>} [edit] @param {RunExplainer} [explain] */
-    async #draw(run, { outcome, judge, headline, handler, original }, edit, explain) {
+    async #draw(run, { outcome, judge, headline, handler, original, isSmallest }, edit, explain) {
+        const failing = isSmallest ? "the smallest failing run that was found" : "a failing run";
+        const about = judge === "thorough" && (outcome === "broken" || run.accident === "panic") ? failing : run.about;
         const canvas = make("div");
         fill(this.#run, canvas);
         try {
             const open = (/** @type {JudgedRun} */ it) => RunView.open(it, { goTo: this.#goTo });
             // The quick runs do not say which guarantee is linearizability.
-            const view = await open({ isHistory: judge === "quick" && /\bnot linearizable\b/i.test(headline), ...run });
+            const view = await open({ isHistory: judge === "quick" && /\bnot linearizable\b/i.test(headline), ...run, about });
             const unedited = original && edit && await open({ ...original, isOriginal: true });
             const hasChanges = edit && (outcome === "broken" || outcome === "accident");
             if (hasChanges) await labLoad(["source-passages", "source-edit", "change-list", "run-pairs", "run-differences", "run-comparison"].map((name) => `../edit/${name}`));
@@ -170,12 +175,19 @@ class VerdictReport {
     /** @param {VerdictStep[]} steps */
     #showSteps(steps) {
         refill(this.#steps, steps, () => {
-            // A step fails if any guarantee breaks in its runs, so its own name may be a guarantee that holds.
-            const items = steps.map(({ name, about, failure, is }) => make("li", { "data-is": is, title: about ?? "" },
-                make("i", { role: "img", "aria-label": is }), make("strong", {}, (is === "failed" && failure) || name), " ", make("span", {}, ...VerdictReport.#words(about ?? ""))));
+            const reasons = steps.map(({ is, why = VerdictReport.#UNDECIDED }, index) =>
+                is === "not fully tried" && VerdictReport.prose(`Step ${index + 1} is undecided, because ${why}.`));
             const current = steps.find(({ is }) => is === "failed" || is === "running");
-            return [items.length > 0 && make("ol", {}, ...items), current?.about && VerdictReport.prose(`Step ${steps.indexOf(current) + 1}: ${current.about}`)];
+            const aim = current?.about && make("div", { class: "report-aim" }, VerdictReport.prose(`Step ${steps.indexOf(current) + 1}: ${current.about}`));
+            return [steps.length > 0 && make("ol", {}, ...steps.map(VerdictReport.#step)), ...reasons, aim];
         });
+    }
+
+    /** @param {VerdictStep} step */
+    static #step({ name, about = "", failure = "fails", is }) {
+        const result = is === "failed" ? failure : is === "not fully tried" && "undecided";
+        return make("li", { "data-is": is, title: about }, make("i", { role: "img", "aria-label": is }),
+            make("strong", {}, name, result && ` (${result})`), " ", make("span", {}, ...VerdictReport.#words(about)));
     }
 
     /** Creates a row for each place, with a link to its line. @param {NonNullable<Verdict["places"]>} places @returns {HTMLElement[]} */

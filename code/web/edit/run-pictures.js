@@ -80,8 +80,8 @@ class RunPictures {
     }
 
     /**
-     * Returns the records that lead to the violation, and those of the current event. Of the packets that an event on the way
-     * sends, the diagram then has those whose arrival is on the way too.
+     * Returns the records of the events on the path, and those of the current event. Of the packets
+     * that an event on the path sends, the diagram then has those whose arrival is on the path too.
      * @param {RunEvent} current
      */
     #neededRecords(current) {
@@ -115,7 +115,7 @@ class RunPictures {
         this.#diagram.show({ ...picture, words: picture.words.map(([record, says]) => [record, labReadableTimes(says)]) }, { pending: [], stages: [stage] });
         this.#diagram.finish();
         this.#diagram.prove(marked);
-        fill(this.#extent, isAbridged && "Only the events that lead to the violation. ", end - start < times.length && `The part of the run from ${times[start]} to ${times[end - 1]}.`);
+        fill(this.#extent, isAbridged && "Some events are left out. ", end - start < times.length && `The part of the run from ${times[start]} to ${times[end - 1]}.`);
     }
 
     /** Highlights an event in the diagram, veils the later ones, and scrolls there. @param {RunEvent} event */

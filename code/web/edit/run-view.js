@@ -138,7 +138,7 @@ class RunView {
     /** @param {JudgedRun} run */
     #bar({ live }) {
         const layers = make("label", { title: "Packets and timers of lower layers, and packets from a node to itself" }, this.#everything, " Lower layers");
-        const every = make("label", { title: "Also the events that do not lead to the violation" }, this.#isEveryEvent, " Every event");
+        const every = make("label", { title: "Also the events that are left out at first" }, this.#isEveryEvent, " Every event");
         const hasOthers = this.events.some((event) => !EventPath.has(event));
         return make("div", { class: "lab-bar" }, this.#pager.element, this.#slider, hasOthers && every, this.events.some(({ isHidden }) => isHidden) && layers,
             live && button("Take over", () => this.#takeOver(live), { title: "Drop packets and crash nodes yourself" }));

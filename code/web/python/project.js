@@ -15,7 +15,7 @@ class PythonProject {
         this.report = this.result.report;
         /** @type {VerdictStep[]} */
         this.steps = Array.from(box.querySelectorAll("li"), ({ children: [name, about] }) =>
-            ({ name: name.textContent, about: about.textContent, failure: "fails", is: "not graded" }));
+            ({ name: name.textContent, about: about.textContent, is: "not graded" }));
         /** The grader's remarks on the steps that have passed. @type {Set<string>} */
         this.remarks = new Set();
         this.report.clear(this.steps);
@@ -73,11 +73,10 @@ class PythonProject {
         if (document.activeElement === this.grader && !report?.passed) this.report.revealRun();
     }
 
-    /** Makes the steps agree with the failing run that is shown, as `steps_in_run.rs` says. @param {PythonRecording} [recording] @returns {VerdictStep[]} */
+    /** Makes the step that fails agree with the run that is shown, as `steps_in_run.rs` says. @param {PythonRecording} [recording] @returns {VerdictStep[]} */
     stepsIn(recording) {
         return this.steps.map((step, index) => {
-            const { isRefuted = false, failure = step.failure, isDescribed = true } = recording?.steps[index] ?? {};
-            if (step.is === "passed" && isRefuted) this.mark(index, "not fully tried");
+            const { failure, isDescribed = true } = recording?.steps[index] ?? {};
             return step.is === "failed" ? { ...step, failure, about: isDescribed ? step.about : "" } : step;
         });
     }
@@ -96,7 +95,7 @@ class PythonProject {
         }
         // Each verdict repeats the earlier steps, and the last step can find a run that fails one of them.
         if (kind !== "step" || (second && this.steps[first]?.is !== "running")) return;
-        this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed");
+        this.mark(Number(first), second ? (untried.length > 0 ? "not fully tried" : "passed") : "failed", untried[0]);
         // Below its first line, a step's text has notes in lower case, and whole sentences that belong to the verdict.
         for (const [, remark] of String(text).matchAll(/\n +([A-Z\d].*\.)$/gm)) this.remarks.add(remark);
         if (second) this.begin(Number(first) + 1);
@@ -119,9 +118,9 @@ class PythonProject {
         return this.steps.findIndex(({ is }) => is === "running");
     }
 
-    /** @param {number} index @param {VerdictStep["is"]} is */
-    mark(index, is) {
-        if (this.steps[index]) this.steps[index].is = is;
+    /** @param {number} index @param {VerdictStep["is"]} is @param {string} [why] */
+    mark(index, is, why) {
+        if (this.steps[index]) Object.assign(this.steps[index], { is, why });
     }
 
     /** Ticks the exercise to which the page links, if there is one. */

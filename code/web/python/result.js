@@ -37,7 +37,7 @@ class PythonResult {
         this.#source = code.split("\n");
         if (run) this.failure = passed ? undefined : { step, guarantee, run };
         if (code === this.#editor.text()) this.#editor.mark(lines.slice(0, 1));
-        const about = passed ? "a run without faults" : "the smallest failing run that was found";
+        const about = passed ? "a run without faults" : "a failing run";
         const own = recording && new PythonRun(recording, about, { sandbox: this.#sandbox, goTo: this.#goTo, quote: this.#quote });
         const explain = (/** @type {RunView} */ view) => {
             own?.fit(view);

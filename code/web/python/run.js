@@ -6,7 +6,7 @@
  * @typedef {{ record: number, node: number, handler: DecidingEffect, effects: DecidingEffect[], fields: StateField[] | null, printed: string, raises: boolean }} PythonCall
  *     a call of a handler, as `judged_run.py` describes it
  * @typedef {Pick<JudgedRun, "scenario" | "names" | "trace" | "omitted" | "marked" | "main" | "needed" | "isStandstill" | "isHistory">
- *     & { calls: PythonCall[], focus: number[], steps: { isRefuted: boolean, failure: string, isDescribed: boolean }[] }} PythonRecording as `recording` of `grader.py` returns it, to which frame.js adds the needed faults
+ *     & { calls: PythonCall[], focus: number[], steps: { failure: string, isDescribed: boolean }[] }} PythonRecording as `recording` of `grader.py` returns it, to which frame.js adds the needed faults
  * @typedef {{ at: number, records: number, node: number }} PythonMoment where the lab stands after an event
  */
 
