@@ -95,7 +95,7 @@ pub(crate) fn print(
     };
     let mut report = report.clone();
     if let Some((name, smaller)) = smaller(scenario, &verdicts[chosen], &report, options)? {
-        heading += &format!("This is the smallest run found that breaks {name}.\n");
+        heading += &format!("This run breaks {name}.\n");
         report = smaller;
     }
     let point = point.filter(|it| options.mutant.is_none() && it.is_violation == is_bad(&report));

@@ -64,7 +64,7 @@ pub fn show_point(
         && let Some((name, smaller)) =
             smaller(scenario, &verdicts[index], &shown[index].1, options)?
     {
-        println!("The smallest run found that breaks {name}:\n");
+        println!("Here is a run that breaks {name}:\n");
         println!("{}", picture(&smaller, &scenario.style));
         print_verdicts(&smaller);
     }

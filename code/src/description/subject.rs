@@ -160,7 +160,7 @@ impl Subject {
         let smaller = smaller.ok().flatten();
         let verdict = smaller.as_ref().unwrap_or(verdict);
         let heading = match verdict.blamed() {
-            Some(guarantee) => format!("The smallest run found that breaks {}", guarantee.name),
+            Some(guarantee) => format!("Here is a run that breaks {}", guarantee.name),
             None => "It cannot be finished".to_owned(),
         };
         let report = verdict.report(&scenario);

@@ -297,13 +297,15 @@ fn recorded_causal_broadcast_holds_a_cancellation_back_until_its_purchase_is_del
     let before = counts(&run.at(C).deliveries().during(..=12));
     let after = counts(&purchase);
     assert_eq!((dependencies(&sent), before, after), ("[1, 0, 0]", [0, 0, 0], [1, 0, 0]));
+    // On a phone, a label is wrapped at its spaces.
+    let tight = |label: String| label.replace(", 0", ",0");
     let annotations = Annotations::new()
         .omit(&cancel.on_link(B, A))
         .omit(&cancel.deliveries().at(A))
-        .label(&run.at(A).sends(), &format!("buy, {}", dependencies(&run.at(A).sends())))
-        .label(&sent, &format!("cancel, {}", dependencies(&sent)))
-        .instant(&arrives, &format!("delivered = {before:?}"))
-        .label(&purchase, &format!("buy: now {after:?}"));
+        .label(&run.at(A).sends(), &tight(format!("buy, {}", dependencies(&run.at(A).sends()))))
+        .label(&sent, &tight(format!("cancel, {}", dependencies(&sent))))
+        .instant(&arrives, &tight(format!("delivered = {before:?}")))
+        .label(&purchase, &tight(format!("buy: now {after:?}")));
     let caption = "The cancellation depends on one message from A, but C has delivered none when it \
                    arrives. C holds it back (amber bar) until delivering the purchase raises C's vector \
                    to [1, 0, 0]. The cancellation's packet to A is not shown.";

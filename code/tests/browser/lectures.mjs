@@ -70,10 +70,9 @@ export async function testLectures({ open, test }) {
         assert.ok(await page.getByText("What if both nodes insert").isVisible());
 
         await go(page, "review.html");
-        await page.evaluate(() => {
-            const { id } = notebookCards.cards.find((card) => card.beyond);
-            notebookProgress.set((progress) => (progress.cards[id] = { due: "2001-01-01T00:00:00Z", scheduled_days: 9, first: 1 }));
-        });
+        const id = await page.evaluate("notebookCards.cards.find((card) => card.beyond).id");
+        const cards = { [id]: { due: "2001-01-01T00:00:00Z", scheduled_days: 9, first: 1 } };
+        await page.evaluate((it) => localStorage.setItem("notebook-progress", it), JSON.stringify({ version: 1, cards }));
         await page.reload();
         await page.locator(".review-box", { hasText: "(beyond the course)" }).waitFor();
     });

@@ -16,7 +16,7 @@ export async function shownReport(page, program, edits, verdict) {
     await page.evaluate(`labLoad(["dom", ...["libraries", "code", "report", "run-view", "source-changes", "report.css"].map((name) => "../edit/" + name)]).then(() => {
         const report = new VerdictReport({ goTo() {} });
         document.querySelector("main").replaceChildren(report.element);
-        report.show(${JSON.stringify(verdict)}, { edit: [...${JSON.stringify([program.files, edited(program, edits)])}, notebook.masked] });
+        report.show(${JSON.stringify(verdict)}, { edit: [...${JSON.stringify([program.files, edited(program, edits)])}] });
     })`);
     await page.locator(".run-view").first().waitFor();
     return page.locator(".report").evaluate((report) => {

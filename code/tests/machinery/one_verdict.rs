@@ -178,7 +178,7 @@ fn searched(program: Program, seed: u64) -> (Blamed, Run) {
         return (None, usual);
     };
     let name = found.report.broken().unwrap().0.name;
-    assert!(found.text.contains(&format!("The smallest run found that breaks {name}:")));
+    assert!(found.text.contains(&format!("Here is a run that breaks {name}:")));
     (Some(name.to_owned()), found.run)
 }
 

@@ -58,7 +58,7 @@ class RunControls {
             goTo: (place) => this.#tabs.goTo(place),
         }) : undefined;
         const needsWaysOut = judged.outcome === "unjudged" && !running.signal.aborted;
-        this.#report.show(verdict, { notes: needsWaysOut ? RunControls.#waysOut() : [this.#experiment?.element], edit: edit && [this.#program.files, files, RunControls.#masked] });
+        this.#report.show(verdict, { notes: needsWaysOut ? RunControls.#waysOut() : [this.#experiment?.element], edit: edit && [this.#program.files, files] });
         this.#setRunning(undefined);
         this.update();
         if (this.#isStale()) return;
@@ -75,15 +75,10 @@ class RunControls {
         return running;
     }
 
-    /** @param {string} code */
-    static #masked(code) {
-        return /** @type {{ notebook: ProgramRunner }} */ (/** @type {unknown} */ (window)).notebook.masked(code);
-    }
-
     /** Returns nothing for an exercise, or if the scripts cannot be loaded: a verdict does not need them. @param {ProgramFile[]} files */
     async #editOf(files) {
         if (this.#program.isExercise) return undefined;
-        return labLoad(RunControls.#EDIT_SCRIPTS).then(() => new SourceEdit(this.#program.files, files, RunControls.#masked), () => undefined);
+        return labLoad(RunControls.#EDIT_SCRIPTS).then(() => new SourceEdit(this.#program.files, files), () => undefined);
     }
 
     /** Takes the green and the ticks from a pass in runs that all equal the original's. @param {Verdict} pass @returns {Verdict} */
@@ -107,7 +102,7 @@ class RunControls {
         if (!this.#experiment || !this.#judged) return;
         const { element, shown: { verdict, changes } } = this.#experiment;
         const hasFocus = isWatched && (element.contains(document.activeElement) || document.activeElement === document.body);
-        this.#report.show(verdict, { notes: [element], edit: [this.#program.files, this.#judged.files, RunControls.#masked, changes] });
+        this.#report.show(verdict, { notes: [element], edit: [this.#program.files, this.#judged.files, changes] });
         if (!this.#isStale()) this.#tabs.mark(verdict.places ?? []);
         if (hasFocus) element.focus({ preventScroll: true });
         if (isWatched) this.output.scrollIntoView({ block: "start", behavior: "instant" });

@@ -28,10 +28,10 @@ class SourceEdit {
     #changes;
 
     /**
-     * @param {ProgramFile[]} before @param {ProgramFile[]} after @param {unknown} [_masked]
+     * @param {ProgramFile[]} before @param {ProgramFile[]} after
      * @param {number[][]} [changes] restricts the edit to these changes, each given by the indexes of its hunks
      */
-    constructor(before, after, _masked, changes) {
+    constructor(before, after, changes) {
         this.diffs = after.map(({ text }, index) => (text === before[index].text ? undefined : SourceEdit.#compare(before[index].text, text)));
         const hunks = this.diffs.flatMap((diff, index) => (diff ? SourceEdit.#hunksOf(diff, after[index].tab) : []));
         this.#changes = changes?.map((change) => change.map((index) => hunks[index]));

@@ -20,7 +20,7 @@ Options:
   --duplicate P    deliver P % of all packets twice, 0 to 90
   --faults MENU    all faults of the run, as in \"loss=20% crashes=1\"; `--faults list` explains them
   --with NAME=N    set a parameter of one of the course's scenarios
-  --search         show the smallest run found that breaks a guarantee instead, if there is one
+  --search         search for a run that breaks a guarantee, and show it after shrinking
   --seeds N        number of seeds that the search tries (default 200)
   --events N       number of events for which it then aims faults (default 200000; 0: not at all)
   --replay FILE    show the run in FILE, which --json has printed

@@ -20,8 +20,8 @@ const LONG: usize = 400;
 const SCREEN: i32 = 860;
 /// Maximum height of a figure that a reader can follow, in pixels.
 const HIGHEST: i32 = 1500;
-/// Maximum number of bytes in a log that a label spells out.
-const LONGEST_LOG: usize = 200;
+/// Maximum number of bytes in an entry of a log that a label spells out.
+const LONGEST_ENTRY: usize = 12;
 /// Number of records that are shown after the evidence, in a run that then repeats itself.
 const AFTERWARDS: usize = 40;
 
@@ -164,7 +164,7 @@ impl Excerpt {
             let first = past.iter().rev().nth(room).copied().unwrap_or(0);
             let late = past.range(first..).chain(faults.range(first..));
             let late = self.with_whole_ways(late.copied().collect());
-            let part = self.only(late, " Only the events that led to the violation are shown.");
+            let part = self.only(late, " Some events are left out.");
             if room < 20 || part.height(style) <= HIGHEST {
                 return part;
             }
@@ -294,7 +294,7 @@ fn of_log(facts: &[Fact]) -> Option<Fact> {
     let entries = Log::of("", facts).entries.into_iter();
     let entries: Vec<_> = entries.map(|(message, term)| format!("{message}/{term}")).collect();
     let mut log = if log.is_empty() { "empty".to_owned() } else { entries.join(" ") };
-    if log.len() > LONGEST_LOG {
+    if entries.iter().any(|entry| entry.len() > LONGEST_ENTRY) {
         // A snapshot has replaced the entries without a message.
         let held = entries.iter().filter(|entry| !entry.starts_with('…')).count();
         return Some(Fact {

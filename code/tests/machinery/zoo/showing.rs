@@ -1,7 +1,7 @@
 //! Every picture of the zoo shows its failure. This reads only the pictures and the verdicts, and shares no code with what draws them.
 
-use distsys::node::MILLIS;
-use distsys::sim::{Text, Trace, What};
+use distsys::node::{MILLIS, NodeId};
+use distsys::sim::{Record, Text, Trace, What};
 use distsys::spec::Violation;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -169,6 +169,27 @@ fn each_picture_marks_its_failure_at_the_time_that_its_text_names() {
     assert_eq!(pictures.len(), zoo::mutants().count());
     let layouts: usize = pictures.iter().map(|(_, _, layouts)| layouts.len()).sum();
     println!("{} pictures in {layouts} layouts show their failure", pictures.len());
+}
+
+#[test]
+fn a_red_fault_a_hidden_crash_and_a_missing_event_are_noticed() {
+    let record = |millis, what| Record { at: millis * MILLIS, node: NodeId(0), cause: None, what };
+    let records = vec![record(1, What::Pause), record(5, What::Start), record(9, What::Start)];
+    let trace = Trace { version: 1, nodes: 1, records };
+    let violation = Violation { explanation: String::new(), records: vec![1, 2] };
+    let svg = "<text class=\"run-fault\" data-index=\"2\">deliver</text>\n\
+        <g class=\"run-mark\" data-index=\"0\">\n<path class=\"run-crash run-plain\"/>\n\
+        <metadata>\n0 1 ms: A pauses\n1 5 ms: A is asked to send\n2 9 ms: A delivers\n</metadata>";
+    assert_eq!(misleading(svg, &trace, &violation), [""; 0]);
+    for (old, new, fault) in [
+        ("A delivers", "A crashes", "this is red: A crashes"),
+        (" run-plain", "", "the sign of a fault is red"),
+        ("A pauses", "A sends", "it is not shown that A pauses"),
+        ("1 5 ms", "1 7 ms", "the verdict's event at 5000000 ns is missing"),
+        ("\n0 1 ms", "\n7 1 ms", "a step has no sentence"),
+    ] {
+        assert_eq!(misleading(&svg.replace(old, new), &trace, &violation), [fault]);
+    }
 }
 
 #[test]
