@@ -1,4 +1,5 @@
 // Tests of the switch "Only the lectures", and of the addresses that lead into a lesson's second page.
+/* global notebookCards, notebookProgress */
 import assert from "node:assert/strict";
 
 const TEXTS = "ch08-case-studies/8.1-text";

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { drawn } from "./clock.mjs";
 import { inView } from "./editor-hands.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -81,6 +82,23 @@ const TESTS = {
             await page.goto(new URL(address, glossary).href);
             await inView(page.locator("main :is(p, li, summary)", { hasText: query }).filter({ visible: true }).first());
         }
+    },
+    async "scrolls to a hit deep in its section, but not after a reload or a link to a heading"(page) {
+        const [address] = await ask(page, "Dynamo-style");
+        await page.goto(new URL(address, page.url()).href);
+        const hit = page.locator("main p", { hasText: "often called Dynamo-style" });
+        const isInWindow = (/** @type {import("playwright-core").Locator} */ part) => drawn(page).then(() => part.evaluate((element) => {
+            const { top, bottom } = element.getBoundingClientRect();
+            return top >= 0 && bottom <= innerHeight;
+        }));
+        await page.locator("#lab-quorums.lab-live").waitFor();
+        assert.ok(await isInWindow(hit), "on arrival");
+        const further = page.locator("#check-yourself");
+        await further.evaluate((heading) => heading.scrollIntoView({ block: "center" }));
+        await page.reload();
+        assert.ok(await isInWindow(further), "after a reload");
+        for (const id of ["the-code", "quorums-that-meet"]) await page.evaluate((hash) => void (location.hash = hash), id);
+        assert.ok(await isInWindow(page.locator("#quorums-that-meet")), "after a link");
     },
     async "opens a result with Enter, and is still there after Back"(page) {
         await ask(page, "read repair");

@@ -108,11 +108,13 @@ const notebookLectures = (() => {
         return first.getAttribute("data-offers") ?? `“${opening} …”`;
     }
 
-    /** Folds a run behind one line. @param {Element[][]} run */
-    function foldRun(run) {
+    /** Folds a run behind one line. @param {Element[][]} run @param {number} index */
+    function foldRun(run, index) {
         const parts = run.flat();
         const offers = run.map(([first]) => offerOf(first)).join(" · ");
         const button = Object.assign(document.createElement("button"), { type: "button", className: "beyond-toggle" });
+        // progress.js recognises the button by its id, because its text changes.
+        button.id = `beyond-toggle-${index}`;
         const show = (/** @type {boolean} */ isOpen) => {
             for (const part of parts) part.classList.toggle("beyond-folded", !isOpen);
             button.textContent = `${isOpen ? "Hide" : "Show more"}: ${offers}`;

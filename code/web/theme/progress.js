@@ -1,6 +1,6 @@
 // @ts-check
 // Tracks the sections read and the exercises solved, marks them in the sidebar, and adds a resume link to the first page. All
-// data stays in the browser.
+// data stays in the browser. After Back or a reload, it returns the reader to their paragraph.
 
 /**
  * @typedef {object} Progress
@@ -8,6 +8,7 @@
  * @property {Record<string, number>} read when each page was read: `ch04-broadcast/4.1-logical-time`
  * @property {Record<string, Begun>} begun pages that were not read to their end
  * @property {Record<string, { page: string, at: number }>} solved the exercises by their numbers, or by `page#number` if a number counts only on its page
+ * @property {Record<string, Typed>} answers the forms that were filled in, each by its page and its name
  * @property {Record<string, string>} labs the pages of the labs that were seen
  * @property {Record<string, Known>} cards how well the questions of the review are known
  * @property {{ page: string, id: string, title: string, at: number } | null} last where the reader stopped
@@ -16,10 +17,12 @@
 
 /** A partly read page: the headings seen, and the milliseconds spent on it. @typedef {{ seen: string[], spent: number }} Begun */
 
+/** The text of each field of a form, and when the last was typed. @typedef {{ texts: string[], at: number }} Typed */
+
 const notebookProgress = (() => {
     const KEY = "notebook-progress";
     /** @returns {Progress} */
-    const nothing = () => ({ version: 1, read: {}, begun: {}, solved: {}, labs: {}, cards: {}, last: null, next: null });
+    const nothing = () => ({ version: 1, read: {}, begun: {}, solved: {}, answers: {}, labs: {}, cards: {}, last: null, next: null });
     /** The fallback for browsers without storage. */
     let inMemory = nothing();
     let isKept = true;
@@ -50,6 +53,31 @@ const notebookProgress = (() => {
         }
         if (!isKept) inMemory = progress;
         dispatchEvent(new Event("notebook-progress"));
+    };
+
+    const root = new URL(path_to_root || "./", location.href);
+    /** Returns the storage key of the page at an address. @param {string} address */
+    const pageOf = (address) => {
+        const { origin, pathname } = new URL(address);
+        const isOurs = origin === root.origin && pathname.startsWith(root.pathname);
+        return isOurs ? decodeURIComponent(pathname.slice(root.pathname.length)).replace(/\.html$/, "") : "";
+    };
+
+    /**
+     * Fills the fields of a form with the reader's answers, and stores whatever is typed into them.
+     * @param {string} name unique on this page @param {HTMLInputElement[]} fields
+     */
+    const keepAnswers = (name, fields) => {
+        const key = `${pageOf(location.href)} ${name}`;
+        const stored = get().answers[key]?.texts ?? [];
+        for (const [index, field] of fields.entries()) {
+            field.value = stored[index] ?? "";
+            field.addEventListener("input", () => set(({ answers }) => {
+                // Another tab may have filled in other fields.
+                const texts = fields.map((_, other) => answers[key]?.texts[other] ?? "");
+                answers[key] = { texts: texts.with(index, field.value), at: Date.now() };
+            }));
+        }
     };
 
     /** Returns the solved challenges by lab. The labs store them themselves. */
@@ -112,26 +140,20 @@ const notebookProgress = (() => {
     /** Returns whether there is progress that no file has, unless one was saved within the last week. */
     const needsSaving = () => {
         if (!keeps()) return false;
-        const { read, solved, cards } = get();
+        const { read, solved, answers, cards } = get();
         const saved = Number(localStorage.getItem(SAVED));
-        const times = [...Object.values(read), ...Object.values(solved).map(({ at }) => at), ...Object.values(cards).map((known) => Date.parse(known.last_review ?? ""))];
+        const times = [...Object.values(read), ...[...Object.values(solved), ...Object.values(answers)].map(({ at }) => at), ...Object.values(cards).map((known) => Date.parse(known.last_review ?? ""))];
         return Math.abs(Date.now() - saved) > WEEK && times.some((time) => time > saved || saved > Date.now());
     };
 
     /** The notice for a browser that does not store the progress. */
     const NOT_KEPT = "This browser does not store your progress, so it is forgotten when you leave this page.";
-    return { get, set, challenges, meet, keeps, nothing, protect, noteSaved, needsSaving, NOT_KEPT };
+    return { root, pageOf, get, set, keepAnswers, challenges, meet, keeps, nothing, protect, noteSaved, needsSaving, NOT_KEPT };
 })();
 
 (() => {
-    const root = new URL(path_to_root || "./", location.href);
+    const { root, pageOf } = notebookProgress;
     const main = document.querySelector("main");
-    /** Returns the storage key of the page at an address. @param {string} address */
-    const pageOf = (address) => {
-        const { origin, pathname } = new URL(address);
-        const isOurs = origin === root.origin && pathname.startsWith(root.pathname);
-        return isOurs ? decodeURIComponent(pathname.slice(root.pathname.length)).replace(/\.html$/, "") : "";
-    };
     const page = pageOf(location.href);
     const isStart = ["", "index", "introduction"].includes(page);
     if (!main || page === "print") return;
@@ -365,4 +387,150 @@ const notebookProgress = (() => {
     // Another tab has changed the progress.
     addEventListener("storage", () => dispatchEvent(new Event("notebook-progress")));
     showMarks();
+})();
+
+/**
+ * Returns the reader to their paragraph after Back or a reload. A browser restores only a distance
+ * from the top, which is wrong once folds have closed and labs have become pictures again.
+ * A script that scrolls to what the address names must first ask `hasReturned`.
+ */
+const notebookReturn = (() => {
+    /**
+     * The open folds, and the parts in the window with the positions of their tops, all by name.
+     * @typedef {{ folds: string[], tops: [string, number][] }} Left
+     */
+    const PARTS = "main :is(h1, h2, h3, h4, h5, h6, p, li, tr, summary, .lab, .beyond-toggle):not(.lab *)";
+    /** The number of letters by which a part without an id is recognised. */
+    const NAME_LENGTH = 60;
+    /** Where the reader left this entry of the history, if they have returned to it. @type {Left | null} */
+    let left = null;
+    /** Returns a part, and where its top belongs. @typedef {() => { part: Element, top: number } | undefined} Locate */
+    /** What is held in its place, and the page's offset meanwhile. @type {{ locate: Locate, offset: number } | undefined} */
+    let held;
+
+    // Some browsers do not name the entries of the history, so the address must do.
+    const key = () => `notebook-left ${window.navigation?.currentEntry?.key ?? location.href}`;
+    const topOf = (/** @type {Element} */ part) => part.getBoundingClientRect().top;
+
+    /** Returns the parts of the page by name. Their positions would not do, because scripts add parts at any time. */
+    const named = () => {
+        /** @type {Map<string, Element>} */
+        const parts = new Map();
+        /** @type {Map<string, number>} */
+        const counts = new Map();
+        for (const part of document.querySelectorAll(PARTS)) {
+            const text = part.id || part.textContent.slice(0, NAME_LENGTH);
+            const count = (counts.get(text) ?? 0) + 1;
+            counts.set(text, count);
+            parts.set(`${count} ${text}`, part);
+        }
+        return parts;
+    };
+
+    const save = () => {
+        const shown = [...named()].filter(([, part]) => part.checkVisibility());
+        const folds = shown.filter(([, part]) => part.matches("details[open] > summary, [aria-expanded=true]")).map(([name]) => name);
+        const tops = shown.map(([name, part]) => /** @type {[string, number]} */ ([name, topOf(part)]));
+        // A long listing may fill the window, so the last part above it is the fallback.
+        const above = tops.filter(([, top]) => top < 0).slice(-1);
+        const inWindow = tops.filter(([, top]) => top >= 0 && top < innerHeight);
+        try {
+            sessionStorage.setItem(key(), JSON.stringify({ folds, tops: [...inWindow, ...above] }));
+        } catch {
+            // Without storage, the browser restores what it can.
+        }
+    };
+
+    /** @returns {Left | null} */
+    const saved = () => {
+        try {
+            return JSON.parse(sessionStorage.getItem(key()) ?? "null");
+        } catch {
+            return null;
+        }
+    };
+
+    /** Finds the first part that the reader saw, and that the page has by now. @type {Locate} */
+    const paragraph = () => {
+        const parts = named();
+        for (const [name, top] of left?.tops ?? []) {
+            const part = parts.get(name);
+            if (part?.checkVisibility()) return { part, top };
+        }
+        return undefined;
+    };
+
+    /** Holds a part in its place until the reader acts, because labs, editors and fonts come late. @param {Locate} locate */
+    const hold = (locate) => {
+        const place = locate();
+        if (!place) return;
+        // Without the browser's own corrections, any other offset is the reader's doing.
+        document.documentElement.style.overflowAnchor = "none";
+        scrollBy({ top: topOf(place.part) - place.top, behavior: "instant" });
+        held = { locate, offset: scrollY };
+    };
+    const isHolding = () => {
+        if (!held) return false;
+        // A page that shrinks may no longer reach the offset.
+        const end = document.documentElement.scrollHeight - document.documentElement.clientHeight;
+        return Math.abs(scrollY - Math.min(held.offset, end)) < 1;
+    };
+    const release = () => {
+        held = undefined;
+        document.documentElement.style.overflowAnchor = "";
+    };
+    new ResizeObserver(() => held && isHolding() && hold(held.locate)).observe(document.body);
+    addEventListener("scroll", () => held && !isHolding() && release());
+    for (const kind of ["pointerdown", "keydown"]) addEventListener(kind, release, { capture: true });
+
+    const restore = () => {
+        const parts = named();
+        for (const fold of left?.folds.flatMap((name) => parts.get(name) ?? []) ?? []) {
+            if (fold.matches("summary")) fold.parentElement?.setAttribute("open", "");
+            // lectures.js unfolds what is beyond the course.
+            if (fold instanceof HTMLButtonElement && fold.ariaExpanded === "false") fold.click();
+            else fold.dispatchEvent(new Event("notebook-reveal", { bubbles: true }));
+        }
+        hold(paragraph);
+    };
+
+    /** @param {Left | null} place */
+    const returnTo = (place) => {
+        left = place;
+        release();
+        if (left) restore();
+    };
+
+    const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    if (arrival?.type === "reload" || arrival?.type === "back_forward") left = saved();
+    if (left) {
+        // By then, lectures.js has added its buttons. Some forms add their folds later.
+        document.addEventListener("DOMContentLoaded", restore);
+        addEventListener("load", () => (isHolding() || history.scrollRestoration === "auto") && restore());
+    }
+    // The browser may keep the whole page for Back, but not its offset.
+    addEventListener("pageshow", ({ persisted }) => persisted && returnTo(saved()));
+    try {
+        // The browser would scroll to its own offset, and must be told so before the page is left.
+        if (sessionStorage && window.navigation?.currentEntry) history.scrollRestoration = "manual";
+    } catch {
+        // As in `save`.
+    }
+    addEventListener("pagehide", save);
+    // A phone may discard a hidden page without another event.
+    document.addEventListener("visibilitychange", () => document.hidden && save());
+
+    // Links and Back within the page change only the address.
+    let isGoingBack = false;
+    window.navigation?.addEventListener("navigate", ({ navigationType }) => {
+        if (navigationType === "replace") return;
+        isGoingBack = navigationType === "traverse";
+        save();
+    });
+    addEventListener("hashchange", () => {
+        returnTo(isGoingBack ? saved() : null);
+        isGoingBack = false;
+    });
+
+    return { hasReturned: () => left !== null, hold, isHolding };
 })();

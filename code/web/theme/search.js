@@ -1,5 +1,5 @@
 // Shows the results of /code/web/search below mdBook's search bar. mdBook's own index is empty (book.toml), so it finds nothing itself.
-/* global SearchFinder, elasticlunr, notebookCards, notebookProse, path_to_root, searchEntries */
+/* global SearchFinder, elasticlunr, notebookCards, notebookProse, notebookReturn, path_to_root, searchEntries */
 
 (() => {
     /** @param {string} html */
@@ -9,7 +9,7 @@
 
     /** Returns the parts of the page from a heading to the next one. @param {Element} heading */
     const sectionOf = (heading) => {
-        const blocks = [...document.querySelectorAll("main :is(h1, h2, h3, h4, h5, h6, p, li, tr, summary, pre)")];
+        const blocks = [...document.querySelectorAll("main :is(h1, h2, h3, h4, h5, h6, p, li, tr, summary, pre, figcaption)")];
         const rest = blocks.slice(blocks.indexOf(heading) + 1);
         const end = rest.findIndex((block) => /^H\d$/.test(block.tagName));
         return [heading, ...(end < 0 ? rest : rest.slice(0, end))];
@@ -21,23 +21,33 @@
         const words = new URLSearchParams(location.search).get("highlight")?.toLowerCase().split(" ");
         const heading = location.hash.length > 1 ? document.querySelector("main :target")?.closest("h1, h2, h3, h4, h5, h6") : document.querySelector("main h1");
         if (!words || !heading) return undefined;
-        const count = (/** @type {Element} */ block) => words.filter((word) => block.textContent?.toLowerCase().includes(word)).length;
+        // The search also finds other forms of a word, so its stem counts as well.
+        const forms = "elasticlunr" in window ? [...words, ...words.map((word) => elasticlunr.stemmer(word))] : words;
+        const count = (/** @type {Element} */ block) => forms.filter((word) => block.textContent?.toLowerCase().includes(word)).length;
         // Of equal hits, one that is in view spares the reader an open solution.
         const isInView = (/** @type {Element} */ block) => Number(block.checkVisibility());
         return sectionOf(heading).toSorted((one, other) => count(other) - count(one) || isInView(other) - isInView(one))[0];
     };
 
-    const unfoldHit = () => {
+    const showHit = () => {
         const found = hit();
-        if (!found || (found.checkVisibility() && !found.matches("summary"))) return;
-        for (let fold = found.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
-        // lectures.js unfolds what is beyond the course.
-        found.dispatchEvent(new Event("notebook-reveal", { bubbles: true }));
-        found.scrollIntoView({ block: "center", behavior: "instant" });
-        if (found instanceof HTMLElement) found.focus();
+        if (!found) return;
+        const { top, bottom } = found.getBoundingClientRect();
+        const isInWindow = found.checkVisibility() && top >= 0 && bottom <= innerHeight;
+        if (!isInWindow || found.matches("summary")) {
+            for (let fold = found.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+            // lectures.js unfolds what is beyond the course.
+            found.dispatchEvent(new Event("notebook-reveal", { bubbles: true }));
+            found.scrollIntoView({ block: "center", behavior: "instant" });
+            if (found instanceof HTMLElement) found.focus();
+        }
+        // A lab above the hit would push it out of the window when it starts.
+        const place = { part: found, top: found.getBoundingClientRect().top };
+        notebookReturn.hold(() => place);
     };
-    addEventListener("load", unfoldHit);
-    addEventListener("hashchange", unfoldHit);
+    addEventListener("load", () => notebookReturn.hasReturned() || showHit());
+    // The words stay in the address when the reader follows a link to another heading.
+    addEventListener("hashchange", () => location.hash.startsWith("#question-") && showHit());
 
     const [bar, header, list] = ["searchbar", "searchresults-header", "searchresults"].map((name) => document.getElementById(`mdbook-${name}`));
     if (!("elasticlunr" in window) || !(bar instanceof HTMLInputElement) || !header || !list) return;
