@@ -1,6 +1,7 @@
 // The labs without a simulated run: the four explorers and the puzzle about linearizability.
 // @ts-check
 import assert from "node:assert/strict";
+import { skip } from "./clock.mjs";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Locator} Box */
@@ -119,6 +120,14 @@ const LABS = {
     quorums: ["ch05-replication/5.2-quorums", quorums],
     linearizable: ["ch07-replica-consistency/7.2-linearizability", linearizable],
 };
+/** A change of each lab, and a part of its address with a value that it cannot have. @type {Record<string, [(box: Box) => Promise<void>, string]>} */
+const CHANGES = {
+    "leap-second": [(box) => button(box, "Smear").click(), "the+clock=3"],
+    "clock-sync": [(box) => slide(box, { drift: -200, Time: 1200 }), "drift=15"],
+    gossip: [(box) => box.locator('[data-pick="42"]').click(), "origin=x"],
+    quorums: [(box) => slide(box, { replicas: 9, "a write waits for": 8 }), "replicas=0"],
+    linearizable: [(box) => button(box, "Add a set").click(), "history=0.set.1.4.30,0.get.1.8.14"],
+};
 const SCREENS = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
 
 /** @param {{ open: Open, test: (name: string, body: () => Promise<void>) => Promise<void>, each: <T>(all: Iterable<T>, body: (one: T) => Promise<unknown>) => Promise<void> }} tools */
@@ -140,6 +149,29 @@ export async function testExplorers({ open, test, each }) {
             const { box, troubles } = await visit(name, screen, "reduce");
             assert.equal(await button(box, "Pause").count(), 0);
             await LABS[name][1](box);
+            assert.deepEqual(troubles, []);
+        }));
+    await each(Object.entries(CHANGES), ([name, [change, impossible]]) =>
+        test(sweep(`${name}: the address has the settings, and impossible ones are refused`, ["clock-sync", "linearizable"].includes(name)), async () => {
+            const { box, troubles } = await visit(name, SCREENS[0], "reduce");
+            const page = box.page();
+            const picture = (lab = box) => lab.locator(".explorer-picture").innerHTML();
+            const usual = await picture();
+            await change(box);
+            await skip(page, 250);
+            const changed = await picture();
+            assert.notEqual(changed, usual);
+            const address = page.url();
+            for (const [url, expected] of [[address, changed], [`${address.split("#")[0]}#lab=${name}&${impossible}`, usual]]) {
+                const friend = await page.context().newPage();
+                await friend.setViewportSize(SCREENS[0]);
+                await friend.emulateMedia({ reducedMotion: "reduce" });
+                await friend.goto(url);
+                const theirs = friend.locator(`#lab-${name}.lab-live`);
+                assert.ok(await picture(theirs) === expected, `${url} shows another picture`);
+                assert.equal(await theirs.getByText("This link cannot be opened").count(), Number(expected === usual));
+                await friend.close();
+            }
             assert.deepEqual(troubles, []);
         }));
     await test("gossip: the rumour spreads when the reader arrives", async () => {

@@ -10,7 +10,7 @@ class LabChallenges {
         this.known = new Set(labReached(lab.about.name));
         const met = isShared ? lab.view.outcomes.filter(({ record }) => record !== null).map(({ name }) => name) : [];
         /** The others that a run from an address meets. They may be someone else's work, so they earn nothing. */
-        this.borrowed = new Set(history.state?.isOwnRun ? [] : met.filter((name) => !this.known.has(name)));
+        this.borrowed = new Set(lab.place.kept.isOwnRun ? [] : met.filter((name) => !this.known.has(name)));
         const solved = lab.about.goals.findLast(({ name }) => met.includes(name) && this.known.has(name));
         /** The challenge that is shown. @type {Goal | undefined} */
         this.goal = solved ?? lab.about.goals.find(({ name }) => this.borrowed.has(name)) ?? this.open();

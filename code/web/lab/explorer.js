@@ -45,15 +45,16 @@ function labDial(x, y, r, hand, [from, to, colour] = [0, 0, "line"], labels = Ar
 }
 
 class LabExplorer {
-    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine */
-    constructor(root, engine) {
+    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine @param {string | null} address */
+    constructor(root, engine, address) {
         this.engine = engine;
         this.name = root.dataset.explorer ?? "";
         this.topic = LAB_EXPLORERS[this.name];
         /** @type {{ title: string, sliders: Slider[] }} */
         const { title, sliders } = engine.ask({ Sliders: { name: this.name } });
+        this.place = new LabPlace(root, this.name, address, () => this.describe());
         /** @type {Explored<unknown>} */
-        this.now = { facts: null, values: Object.fromEntries(sliders.map(({ name, start }) => [name, start])), time: 0, width: 360 };
+        this.now = { facts: null, values: this.firstValues(sliders), time: 0, width: 360 };
         this.frame = 0;
         this.end = 0;
         /** The times at which a new sentence appears. @type {number[]} */
@@ -65,9 +66,9 @@ class LabExplorer {
         this.updates = [];
         this.picture = draw("svg", { class: "explorer-picture", role: "img", "aria-label": title });
         this.says = make("p", { class: "explorer-says", role: "status" });
-        this.toggle = button("", () => this.play(!this.playing, this.now.time < this.end ? this.now.time : 0), { class: "lab-button lab-play" });
+        this.toggle = button("", () => this.seek(!this.playing, this.now.time < this.end ? this.now.time : 0), { class: "lab-button lab-play" });
         /** @type {HTMLInputElement} */
-        this.cursor = make("input", { type: "range", "aria-label": "Time", step: this.topic.time?.step, input: () => this.play(false, this.cursor.valueAsNumber) });
+        this.cursor = make("input", { type: "range", "aria-label": "Time", step: this.topic.time?.step, input: () => this.seek(false, this.cursor.valueAsNumber) });
         const choices = sliders.filter(({ unit }) => unit.includes("|"));
         const numbers = sliders.filter((slider) => !choices.includes(slider));
         fill(
@@ -78,10 +79,34 @@ class LabExplorer {
             this.says,
             this.topic.time && make("div", { class: "explorer-row" }, this.pager.element, this.toggle, this.cursor),
             numbers.length > 0 && make("div", { class: "lab-sliders" }, ...numbers.map((slider) => this.control(slider))),
+            this.place.offer,
         );
         root.classList.add("lab-live", "explorer");
         this.ask(true);
+        const at = this.place.number("at");
+        if (at !== undefined) this.play(false, Math.max(at, 0));
         this.watch(root);
+    }
+
+    /** Returns the values in the lab's address, or the usual ones. @param {Slider[]} sliders */
+    firstValues(sliders) {
+        const usual = Object.fromEntries(sliders.map(({ name, start }) => [name, start]));
+        const values = { ...usual };
+        for (const { name, least, most, step } of sliders.filter(({ name }) => this.place.parts.has(name))) {
+            const value = this.place.number(name) ?? NaN;
+            values[name] = value;
+            if (value >= least && value <= most && (value - least) % step === 0) continue;
+            this.place.refuse(`“${name}” cannot have that value`);
+            return usual;
+        }
+        return values;
+    }
+
+    /** Returns the values, and the moment unless the picture is playing. @returns {KeptPlace} */
+    describe() {
+        const parts = new URLSearchParams(Object.entries(this.now.values).map(([name, value]) => [name, String(value)]));
+        if (this.topic.time && !this.playing) parts.set("at", String(Math.round(this.now.time)));
+        return { address: `${this.name}&${parts}` };
     }
 
     /** Fits the picture to the lab's width, and plays only while it is in view. @param {HTMLElement} root */
@@ -149,6 +174,7 @@ class LabExplorer {
     set(name, value) {
         this.now.values[name] = value;
         this.ask(this.topic.time?.replays ?? false);
+        this.place.changed();
     }
 
     /** Gets the facts for the current values. @param {boolean} replay */
@@ -174,7 +200,13 @@ class LabExplorer {
     turn(by) {
         const { time } = this.now;
         const stops = this.steps().filter((_, place, all) => this.topic.time?.hasRounds || this.turns.includes(all[place + 1]));
-        this.play(false, by > 0 ? stops.find((at) => at > time) ?? this.end : stops.findLast((at) => at < time) ?? 0);
+        this.seek(false, by > 0 ? stops.find((at) => at > time) ?? this.end : stops.findLast((at) => at < time) ?? 0);
+    }
+
+    /** Goes to a moment that the reader has chosen. @param {boolean} playing @param {number} time */
+    seek(playing, time) {
+        this.play(playing, time);
+        this.place.changed();
     }
 
     /** Goes to a moment, and plays on from it or not. @param {boolean} playing @param {number} time @param {number} [before] the last frame's timestamp */

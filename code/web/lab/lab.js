@@ -22,8 +22,7 @@ class Lab {
         this.root = root;
         this.engine = engine;
         this.name = root.dataset.lab ?? "";
-        /** Whether an address can lead to this lab. That of a reader's edit is gone after a reload. */
-        this.hasAddress = !("transient" in root.dataset);
+        this.place = new LabPlace(root, this.name, address, () => this.describe());
         this.prefix = `${root.id}-run`;
         const opened = engine.ask({ Open: { lab: this.name, address } });
         /** @type {About} */
@@ -59,17 +58,17 @@ class Lab {
         this.more = make("div", { class: "lab-more", hidden: true });
         this.opener = button("More", () => {
             this.unfold(!this.isUnfolded());
+            if (this.place.kept.address) this.place.changed();
             this.modes.row.scrollIntoView({ block: "nearest", behavior: "instant" });
         }, { "aria-expanded": "false", title: "Compare runs, change the settings, or see the space-time diagram" });
         this.undoer = button("Undo", () => this.undo(), { "data-key": "undo", title: "Undo your last action (Ctrl+Z)", hidden: true });
         this.story = new LabStory(this);
         this.hands = new LabHands(this);
+        this.time = new LabTime(this);
         this.panels = new LabPanels(this);
         this.fields = new LabFields(this);
-        this.time = new LabTime(this);
         this.editors = new LabEditors(this);
         this.verdicts = new LabVerdicts(this);
-        this.place = new LabPlace(this, address);
         const isShared = address !== null && !opened.trouble;
         this.challenges = new LabChallenges(this, isShared);
         this.build(root);
@@ -108,13 +107,9 @@ class Lab {
     /** Lets the lab move when the reader arrives, or else shows its point. @param {boolean} isShared */
     open(isShared) {
         const { topic, time } = this;
-        if (isShared && this.place.named.at !== undefined) return this.returnTo(this.place.named);
-        if (!isShared && topic?.story) {
-            this.mode = "story";
-            this.story.open();
-            time.onArrival = () => this.story.step === 0 && this.story.go(0);
-            return;
-        }
+        const at = this.place.number("at");
+        if (isShared && at !== undefined) return this.returnTo(Math.max(at, 0));
+        if (!isShared && topic?.story) return this.story.openAt(0, 0);
         const [{ state }, own] = [this.view, !isShared && topic?.runs?.[this.about.subject]];
         if (own) this.ask({ Show: { state: { ...state, run: { ...state.run, ...own } } } });
         for (const action of (!isShared && topic?.opening) || []) this.ask({ Do: { state: this.view.state, action } });
@@ -130,21 +125,34 @@ class Lab {
         time.onArrival = () => (isShared ? this.playToViolation() : time.play());
     }
 
-    /** Stands at the place that an address names. @param {LabPlace["named"]} place */
-    returnTo({ at = 0, mode, step = 0 }) {
-        const { topic, story, time, about } = this;
-        if (!topic) this.unfold(true);
-        if (mode === "story" && step < story.steps.length) {
-            this.mode = "story";
-            story.open();
-            story.turnTo(step);
-        }
+    /** Returns the place that the lab shows. @returns {KeptPlace} */
+    describe() {
+        const { view, time, mode, story, challenges } = this;
+        const parts = new URLSearchParams({ at: String(Math.round(time.now)) });
+        // Several events may have the same time.
+        if (time.shown < labCount(view.times, time.now)) parts.set("shown", String(time.shown));
+        if (time.speed !== 1) parts.set("speed", String(time.speed));
+        // The other modes follow from the state.
+        if (mode === "story" || mode === "predict") parts.set("mode", mode);
+        if (mode === "story") parts.set("step", String(story.step));
+        return { address: `${view.address}&${parts}`, isOwnRun: challenges.borrowed.size === 0, isUnfolded: this.isUnfolded() };
+    }
+
+    /** Goes to the place that the lab's address names. @param {number} at */
+    returnTo(at) {
+        const { topic, story, time, about, place } = this;
+        const mode = place.parts.get("mode");
+        const step = place.number("step") ?? 0;
+        if (!topic || place.kept.isUnfolded) this.unfold(true);
+        if (mode === "story" && step in story.steps) return story.openAt(step, at);
         if (mode === "predict" && about.asks) {
             this.mode = "predict";
             return this.refresh();
         }
-        if (this.view.state.typed || this.view.pending.length > 0) return this.showPoint();
+        if (this.view.state.typed) return this.showPoint();
         time.reach(at);
+        const shown = place.number("shown");
+        if (shown !== undefined) time.stand(time.now, Math.max(shown, 0));
     }
 
     isUnfolded() {
@@ -309,7 +317,7 @@ class Lab {
         const times = [time.now <= this.stop() ? Math.min(time.now, this.failure()) : time.now, time.now];
         // Compared runs share one numbering of records, so only the time identifies the moment.
         this.tell(exhibits.map((exhibit, side) => exhibit.at(times[side], exhibits.length === 1 ? time.shown : Infinity, time.still.matches)));
-        this.place.moved();
+        this.place.moved(time.plays());
         this.challenges.show();
         this.verdicts.show();
         this.fields.show();

@@ -22,11 +22,34 @@
     const styled = new Promise((onload) => document.head.append(Object.assign(document.createElement("script"), { onload, src: `${path_to_root}lab/scripts.js` })))
         .then(() => labLoad(["lab.css"]));
 
-    /** The lab state in the page's address, and the name of its lab. */
-    const [, address, named] = /^#lab=(([\w-]*).*)$/.exec(location.hash) ?? [];
+    const nameOf = (/** @type {HTMLElement} */ { dataset }) => dataset.lab ?? dataset.explorer ?? dataset.puzzle ?? "";
+    /** Returns the place in the page's address, if it has one, and its lab. */
+    const addressed = () => {
+        const [, address, name] = /^#lab=(([\w-]*).*)$/.exec(location.hash) ?? [];
+        if (address === undefined) return {};
+        // If the address names an unknown lab, the first lab reports the error.
+        return { address, box: boxes.find((box) => nameOf(box) === name) ?? boxes.find((box) => box.dataset.lab) };
+    };
+    const { address, box: first } = addressed();
+    for (const box of boxes) {
+        const place = box === first ? address : history.state?.labs?.[nameOf(box)]?.address;
+        if (place) box.dataset.address = place;
+        // Leaves room for the bar at the top of the page.
+        box.style.scrollMarginTop = "5.2rem";
+    }
+    // A builder's page has no theme.
+    const reader = typeof notebookReturn === "undefined" ? undefined : notebookReturn;
 
-    // The address can change without a page load, for example when the reader pastes a link.
-    addEventListener("hashchange", () => location.hash.startsWith("#lab=") && location.reload());
+    // The address can change without a page load, when the reader pastes a link or goes back.
+    addEventListener("hashchange", () => {
+        const { address, box } = addressed();
+        if (!box) return;
+        if (!reader?.hasReturned()) {
+            unfold(box);
+            box.scrollIntoView();
+        }
+        if (box.dataset.address !== address) location.reload();
+    });
 
     /** Opens every fold around an element. @param {Element} element */
     const unfold = (element) => {
@@ -43,26 +66,25 @@
         const { chapter = "" } = box.dataset;
         // Outside a lab, mdBook turns the page with the arrow keys.
         box.addEventListener("keydown", (event) => event.stopPropagation());
-        const own = box === first ? address : null;
+        const own = box.dataset.address ?? null;
         try {
             await styled;
             // Pictures measure their labels, so they need the fonts.
             await Promise.all([labLoad(files(box)), ...[400, 600].map((weight) => document.fonts.load(`${weight} 1em "Open Sans"`).catch(() => {}))]);
             // The state in an address may be a run of a broken variant.
-            const engine = await ("program" in box.dataset ? ProgramEngine.start(box) : labEngine(own ? `${chapter}-zoo` : chapter));
-            if (own) unfold(box);
+            const engine = await ("program" in box.dataset ? ProgramEngine.start(box) : labEngine(own && box.dataset.lab ? `${chapter}-zoo` : chapter));
+            if (box === first) unfold(box);
             const end = () => box.getBoundingClientRect().bottom;
             // Visible text below the lab stays where it is.
             const { top, bottom } = box.getBoundingClientRect();
             // If the picture fills the window, the lab must stay in view, even if it is much shorter.
             const within = top <= -1 && bottom > innerHeight;
             const [before, scrolled] = [end(), scrollY];
-            if (box.dataset.explorer) new LabExplorer(box, engine);
-            else if (box.dataset.puzzle) new LabPuzzle(box, engine);
+            if (box.dataset.explorer) new LabExplorer(box, engine, own);
+            else if (box.dataset.puzzle) new LabPuzzle(box, engine, own);
             else new Lab(box, engine, own);
-            // Leaves room for the bar at the top of the page, and does not move the text that is being read below the lab.
-            box.style.scrollMarginTop = "5.2rem";
-            if (own) box.scrollIntoView();
+            if (reader?.isHolding()) return;
+            if (box === first && !reader?.hasReturned()) box.scrollIntoView();
             // The browser would hold the text below in place, and push the question out of sight.
             else if (top > -1 && scrollY !== scrolled) scrollTo({ top: scrolled, behavior: "instant" });
             else if (within) go(Math.min(0, end() - innerHeight));
@@ -74,10 +96,6 @@
         }
     };
 
-    // If the address names an unknown lab, the first lab reports the error.
-    const first = address === undefined
-        ? null
-        : (boxes.find((box) => box.dataset.lab === named) ?? boxes.find((box) => box.dataset.lab));
     const waiting = new Set(boxes);
     const start = (/** @type {HTMLElement} */ box) => waiting.delete(box) && void open(box);
     const near = new IntersectionObserver(

@@ -20,9 +20,10 @@ class LabPanels {
             change: () => this.go(this.seed.valueAsNumber),
         });
         this.seeds = this.seeded();
-        /** @type {[string, string][]} */
-        const speeds = [["0.5", "slow"], ["1", "normal"], ["4", "fast"]];
-        this.speed = choice("speed", speeds, "1", (speed) => (lab.time.speed = Number(speed)));
+        this.speed = choice("speed", LAB_SPEEDS, String(lab.time.speed), (speed) => {
+            lab.time.speed = Number(speed);
+            lab.place.changed();
+        });
         this.hunt = new LabHunt(lab);
         this.guess = new LabGuess(lab);
     }
@@ -175,7 +176,7 @@ class LabPanels {
             make(
                 "div",
                 { class: "lab-row" },
-                lab.hasAddress && button("Copy link", () => copy(lab.place.address())),
+                lab.place.hasAddress && button("Copy link", () => copy(lab.place.address())),
                 lab.root.dataset.chapter !== "own" && button("Copy terminal command", () => copy(command())),
                 button("SVG", save("svg", `${lab.name}.svg`)),
                 button("JSON", save("json", `${lab.name}.json`)),

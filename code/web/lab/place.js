@@ -1,9 +1,17 @@
-// The reader's place in a lab: its state, its mode and the moment shown. The page's address has it, for a reload and for a
-// link, and the browser keeps it for the next visit, under the key `notebook-place NAME`.
+// The reader's place in a lab: its state or its settings, and the moment shown. The page's address
+// has the place in the lab that was used last, and `history.state.labs` has that in each lab, for a
+// reload. The browser also keeps it for the next visit, under the key `notebook-place NAME`.
 //
-//     #lab=STATE&at=NANOSECONDS&mode=story&step=2
-/* global make */
+//     #lab=STATE&at=NANOSECONDS&shown=RECORDS&speed=4&mode=story&step=2
+//     #lab=EXPLORER&SLIDER=VALUE&at=TIME
+//     #lab=PUZZLE&history=CLIENT.set.VALUE.FROM.TO,…
+/* global make, fill */
 /* exported LabPlace */
+
+/**
+ * The part of an address after `#lab=`, and what survives a reload but does not travel with a link.
+ * @typedef {{ address: string | null, isOwnRun?: boolean, isUnfolded?: boolean }} KeptPlace
+ */
 
 class LabPlace {
     /** The milliseconds after which the address follows an action, and a run that plays. Browsers refuse more than a few new addresses a second. */
@@ -11,45 +19,68 @@ class LabPlace {
 
     /** The link to the place of the last visit. */
     offer = make("p", { class: "lab-resume" });
-    #lab;
+    #root;
+    #name;
+    #describe;
     /** Whether the reader is using the lab. One that only plays by itself leaves the address alone. */
     #isInUse = false;
     /** @type {number | undefined} */
     #timer;
 
-    /** @param {Lab} lab @param {string | null} address */
-    constructor(lab, address) {
-        this.#lab = lab;
-        const parts = new URLSearchParams(address ?? "");
-        const number = (/** @type {string} */ name) => (/^\d{1,15}$/.test(parts.get(name) ?? "") ? Number(parts.get(name)) : undefined);
-        /** The place that the lab's address names. Older addresses have none. */
-        this.named = { at: number("at"), mode: parts.get("mode"), step: number("step") };
-        if (!lab.hasAddress) return;
-        for (const kind of ["click", "input", "keydown"]) lab.root.addEventListener(kind, () => this.#use(), { capture: true });
-        addEventListener("hashchange", () => this.#leave());
+    /**
+     * @param {HTMLElement} root @param {string} name
+     * @param {string | null} address the place at which the lab opens
+     * @param {() => KeptPlace} describe returns the place that the lab shows
+     */
+    constructor(root, name, address, describe) {
+        this.#root = root;
+        this.#name = name;
+        this.#describe = describe;
+        /** Whether an address can lead to this lab. That of a reader's edit is gone after a reload. */
+        this.hasAddress = !("transient" in root.dataset);
+        this.parts = new URLSearchParams(address ?? "");
+        const kept = history.state?.labs?.[name];
+        /** @type {KeptPlace} */
+        this.kept = kept?.address === address ? kept : { address };
+        if (!this.hasAddress) return;
+        for (const kind of ["pointerdown", "click", "input", "keydown"]) root.addEventListener(kind, () => (this.#isInUse = true), { capture: true });
+        addEventListener("hashchange", () => {
+            this.#leave();
+            // A link to a heading begins a new entry of the history, without the labs.
+            if (!location.hash.startsWith("#lab=")) this.#keep(location.href);
+        });
         if (address === null) this.#offerLast();
+    }
+
+    /** Returns a whole number from the opening address, if it has one. @param {string} name */
+    number(name) {
+        const text = this.parts.get(name) ?? "";
+        return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
     }
 
     /** Returns the page's address with the lab as it is shown. */
     address() {
-        return `${location.href.split("#")[0]}#lab=${this.#text()}`;
+        return `${location.href.split("#")[0]}#lab=${this.#describe().address}`;
+    }
+
+    /** Says that the opening address cannot be used. @param {string} trouble */
+    refuse(trouble) {
+        const says = `This link cannot be opened: ${trouble}. The lab starts as usual.`;
+        fill(this.offer, make("strong", { role: "alert" }, says));
     }
 
     /** Notes that the state has changed. */
     changed() {
-        if (!this.#lab.hasAddress) return;
+        if (!this.hasAddress) return;
         this.#leave();
         this.#isInUse = true;
-        this.#schedule(LabPlace.#DELAY.action);
+        this.moved(false);
     }
 
-    /** Notes that the cursor has moved. */
-    moved() {
-        if (this.#isInUse) this.#schedule(this.#lab.time.plays() ? LabPlace.#DELAY.playing : LabPlace.#DELAY.action);
-    }
-
-    #use() {
-        this.#isInUse = true;
+    /** Notes that the picture has moved. @param {boolean} isPlaying */
+    moved(isPlaying) {
+        const delay = isPlaying ? LabPlace.#DELAY.playing : LabPlace.#DELAY.action;
+        if (this.#isInUse) this.#timer ??= setTimeout(() => this.#write(), delay);
     }
 
     #leave() {
@@ -58,27 +89,23 @@ class LabPlace {
         this.#isInUse = false;
     }
 
-    /** @param {number} delay */
-    #schedule(delay) {
-        this.#timer ??= setTimeout(() => this.#write(), delay);
-    }
-
-    #text() {
-        const { view, time, mode, story } = this.#lab;
-        // The other modes follow from the state.
-        const modes = { story: `&mode=story&step=${story.step}`, predict: "&mode=predict" };
-        return `${view.address}&at=${Math.round(time.now)}${mode === "story" || mode === "predict" ? modes[mode] : ""}`;
+    /** @param {string} url */
+    #keep(url) {
+        const labs = { ...history.state?.labs, [this.#name]: this.kept };
+        history.replaceState({ ...history.state, labs }, "", url);
     }
 
     #write() {
-        const { challenges, topic, name } = this.#lab;
         this.#timer = undefined;
         this.offer.replaceChildren();
-        // The mark survives a reload, but does not travel with the address.
-        history.replaceState({ ...history.state, isOwnRun: challenges.borrowed.size === 0 }, "", this.address());
+        this.kept = this.#describe();
+        const address = String(this.kept.address);
+        // load.js compares each new address of the page with this one.
+        this.#root.dataset.address = address;
+        this.#keep(this.address());
         try {
             // The state of a builder's or an owner's lab does not outlast its program.
-            if (topic) localStorage.setItem(`notebook-place ${name}`, this.#text());
+            if (!("program" in this.#root.dataset)) localStorage.setItem(`notebook-place ${this.#name}`, address);
         } catch {
             // Without storage, only the address has the place.
         }
@@ -86,7 +113,7 @@ class LabPlace {
 
     #offerLast() {
         try {
-            const last = localStorage.getItem(`notebook-place ${this.#lab.name}`);
+            const last = localStorage.getItem(`notebook-place ${this.#name}`);
             if (last) this.offer.append(make("a", { href: `#lab=${last}` }, "Go on where you stopped in this lab"));
         } catch {
             // Without storage, there is no last place.

@@ -6,6 +6,9 @@
 
 /** The length of the time axis, in steps. */
 const LAB_MOMENTS = 40;
+const LAB_MOST_BLOCKS = 9;
+/** The length of the shortest operation, in steps. */
+const LAB_SHORTEST = 4;
 /** The initial operations: a get that returns the old value after another get returned the new one. */
 const LAB_BLOCKS = [
     { client: 0, value: 1, writes: true, from: 4, to: 30 },
@@ -76,12 +79,36 @@ function labMisfit(misfit, blocks) {
     return `no instant within ${name} is consistent with the results of the other operations`;
 }
 
+/** Returns whether an operation is on the axis, and overlaps no other of its client. @param {Block} block @param {Block[]} others */
+function labFits({ client, from, to }, others) {
+    const isFree = others.every((other) => other.client !== client || to < other.from || from > other.to);
+    return isFree && from >= 0 && to <= LAB_MOMENTS && to - from >= LAB_SHORTEST;
+}
+
+/** Reads the operations in an address, unless they are impossible. @param {string} history */
+function labReadBlocks(history) {
+    /** @type {Block[]} */
+    const blocks = [];
+    for (const text of history.split(",").filter(Boolean)) {
+        const [, client, operation, value, from, to] = /^([0-2])\.(set|get)\.(\d{1,4})\.(\d+)\.(\d+)$/.exec(text) ?? [];
+        const block = { client: Number(client), value: Number(value), writes: operation === "set", from: Number(from), to: Number(to) };
+        if (!operation || !labFits(block, blocks) || blocks.length === LAB_MOST_BLOCKS) return undefined;
+        blocks.push(block);
+    }
+    return blocks;
+}
+
 class LabPuzzle {
-    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine */
-    constructor(root, engine) {
+    /** @param {HTMLElement} root @param {LabEngine | ProgramEngine} engine @param {string | null} address */
+    constructor(root, engine, address) {
         this.engine = engine;
+        this.name = root.dataset.puzzle ?? "";
+        this.place = new LabPlace(root, this.name, address, () => this.describe());
+        const history = this.place.parts.get("history");
+        const linked = history === null ? undefined : labReadBlocks(history);
+        if (history !== null && !linked) this.place.refuse("its operations are impossible");
         /** @type {Block[]} */
-        this.blocks = structuredClone(LAB_BLOCKS);
+        this.blocks = linked ?? structuredClone(LAB_BLOCKS);
         this.lanes = make("div", { class: "lab-lanes" });
         this.says = make("p", { class: "explorer-says", role: "status" });
         this.instants = draw("svg", { class: "explorer-picture", "aria-hidden": "true" });
@@ -96,9 +123,16 @@ class LabPuzzle {
             this.says,
             make("div", { class: "explorer-row" }, add("Add a set", true), add("Add a get", false),
                 button("Start again", () => this.reset())),
+            this.place.offer,
         );
         root.classList.add("lab-live", "explorer");
         this.draw();
+    }
+
+    /** Returns the operations as an address. @returns {KeptPlace} */
+    describe() {
+        const texts = this.blocks.map(({ client, writes, value, from, to }) => [client, writes ? "set" : "get", value, from, to].join("."));
+        return { address: `${this.name}&history=${texts.join(",")}` };
     }
 
     reset() {
@@ -112,7 +146,7 @@ class LabPuzzle {
             Math.max(0, ...this.blocks.filter((block) => block.client === client).map(({ to }) => to));
         const client = [0, 1, 2].reduce((a, b) => (last(b) < last(a) ? b : a));
         const from = Math.min(last(client) + 1, LAB_MOMENTS - 6);
-        if (this.blocks.length >= 9) return fill(this.says, "There is room for nine operations: start again to try others.");
+        if (this.blocks.length >= LAB_MOST_BLOCKS) return fill(this.says, "There is room for nine operations: start again to try others.");
         if (last(client) >= from) return fill(this.says, "There is no room for more: make a box shorter first.");
         const values = this.blocks.filter((block) => block.writes).map(({ value }) => value);
         const value = writes ? Math.max(0, ...values) + 1 : Math.max(0, ...values);
@@ -174,10 +208,8 @@ class LabPuzzle {
      * @param {Block} block @param {Block} before @param {number} from @param {number} to
      */
     move(block, before, from, to) {
-        const next = { from: before.from + from, to: before.to + to };
-        const free = this.blocks.every((other) =>
-            other === block || other.client !== block.client || next.to < other.from || next.from > other.to);
-        if (free && next.from >= 0 && next.to <= LAB_MOMENTS && next.to - next.from >= 4) Object.assign(block, next);
+        const next = { ...block, from: before.from + from, to: before.to + to };
+        if (labFits(next, this.blocks.filter((other) => other !== block))) Object.assign(block, next);
     }
 
     /** @param {KeyboardEvent} event @param {Block} block */
@@ -198,6 +230,7 @@ class LabPuzzle {
     }
 
     judge() {
+        this.place.moved(false);
         // Boxes that only touch have no instant in common. Boxes that end together are judged from the top down.
         const blocks = this.blocks.map((block) => ({ ...block, from: block.from * 6 + 3 + block.client, to: block.to * 6 + block.client }));
         try {

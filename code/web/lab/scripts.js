@@ -8,8 +8,8 @@ function labFiles() {
         chapter: ["dom", "pace", "shapes", "unpack", "engine"],
         lab: ["diagram.css", "picture", "diagram", "lettering", "stage", "run", "exhibit", "menu", "hands", "steps", "story", "modes", "hunt", "guess", "editors", "panels", "challenges", "verdicts", "place", "lab"],
         program: ["program"],
-        explorer: ["explorer.css", "explorer"],
-        puzzle: ["explorer.css", "puzzle"],
+        explorer: ["explorer.css", "place", "explorer"],
+        puzzle: ["explorer.css", "place", "puzzle"],
     };
 }
 

@@ -5,6 +5,8 @@
 const LAB_HOLD = 800;
 /** The milliseconds in which Next moves to the next sentence. */
 const LAB_GLIDE = 500;
+/** The factors on the usual speed, with their names. @type {[string, string][]} */
+const LAB_SPEEDS = [["0.5", "slow"], ["1", "normal"], ["4", "fast"]];
 
 class LabTime {
     /** @param {Lab} lab */
@@ -14,7 +16,7 @@ class LabTime {
         this.now = 0;
         this.shown = 0;
         /** A factor on the usual speed. */
-        this.speed = 1;
+        this.speed = Number(LAB_SPEEDS.find(([speed]) => speed === lab.place.parts.get("speed"))?.[0] ?? 1);
         this.still = matchMedia("(prefers-reduced-motion: reduce)");
         /** @type {number | undefined} */
         this.frame = undefined;

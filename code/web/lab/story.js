@@ -11,17 +11,34 @@ class LabStory {
         this.lab = lab;
         this.steps = lab.topic?.story?.steps ?? [];
         this.step = 0;
-        this.pager = new LabPager(lab.screen, (by) => this.go((this.step + by) % this.steps.length));
+        this.pager = new LabPager(lab.screen, (by) => {
+            this.go((this.step + by) % this.steps.length);
+            lab.place.changed();
+        });
         this.next = this.pager.buttons[1];
         this.next.classList.add("lab-first");
         this.bar = make("span", { class: "lab-story" }, this.pager.element, button("Take over", () => lab.modes.enter("play")));
     }
 
-    /** Shows the story's run, before its first step. */
-    open() {
+    /** Shows the story's run, before a step. */
+    open(step = 0) {
         const { lab } = this;
         lab.ask({ Show: { state: lab.topic?.story?.state } });
-        this.turnTo(0);
+        this.turnTo(step);
+    }
+
+    /**
+     * Opens the story at a moment of a step. An unfinished step plays from its beginning when the
+     * reader arrives, because its sentence describes all of it.
+     * @param {number} step @param {number} at
+     */
+    openAt(step, at) {
+        const { lab } = this;
+        const { until } = this.steps[step];
+        lab.mode = "story";
+        this.open(step);
+        if (at >= until) lab.time.reach(until);
+        else lab.time.onArrival = () => this.step === step && this.go(step);
     }
 
     /** Stands at the beginning of a step. @param {number} step */
