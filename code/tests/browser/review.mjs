@@ -343,11 +343,21 @@ export async function testReview({ open, test, each, barriers }) {
             } else {
                 assert.match(await ask(solve), /^✓/);
             }
+            assert.match(await box.getByRole("link", { name: "Read it again" }).getAttribute("href") ?? "", /\.html#[a-z]+-/);
             await box.getByRole("button", { name: "Good" }).click();
             await box.getByText("The next question comes in").waitFor();
             assert.deepEqual(troubles, []);
         }),
     );
+
+    await test("review: each generated question names a heading of its lesson", async () => {
+        const { page } = await open("review");
+        await page.locator(".review-file").waitFor();
+        for (const { page: path, see } of await page.evaluate("FRESH.map(({ page, see }) => ({ page, see }))")) {
+            const html = await (await page.request.get(new URL(`${path}.html`, page.url()).href)).text();
+            assert.ok(new RegExp(`<h[23] id="${see}"`).test(html), `${path} has no heading ${see}`);
+        }
+    });
 
     await each(["fresh-fifo-delivered", "fresh-lamport", "fresh-vectors", "fresh-vector-timestamp", "fresh-dependencies"], (id) =>
         test(sweep(`review: ${id} circles the event that it asks about, and its answer is for that event`, id === "fresh-lamport"), async () => {
@@ -448,7 +458,7 @@ export async function testReview({ open, test, each, barriers }) {
         const broken = [
             [text.slice(0, text.length / 2), /not saved by this page, or it is damaged/],
             ["[1, 2]", /not saved by this page\. Nothing/],
-            [JSON.stringify({ ...file, version: 3 }), /version 3, and this copy of the notebook reads versions 1 and 2 only/],
+            [JSON.stringify({ ...file, version: 4 }), /version 4, and this copy of the notebook reads versions 1 to 3 only/],
             [JSON.stringify({ ...file, read: { [LESSON]: "yesterday" } }), /read, "ch01.*this is not a time: "yesterday"/],
             [JSON.stringify({ ...file, cards: { [id]: { ...file.cards[id], due: "soon" } } }), /cards, ".*this is not the state of a question/],
         ];

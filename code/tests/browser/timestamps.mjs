@@ -2,21 +2,24 @@
 import assert from "node:assert/strict";
 import { navigationsAfter } from "./clock.mjs";
 import { readFileSync } from "node:fs";
+import { runInNewContext } from "node:vm";
 import { sweep } from "./sweeps.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 const LESSON = "ch04-broadcast/4.1-logical-time";
-/** The sends and receives in the diagram's order, which the keyboard follows. The program lists them node by node. */
+/** The sends and receives in the diagram's order, which the keyboard follows. The program's order differs. */
 const IN_TIME = "s1 r1 s2 s3 r2 s4 r3 s5 r4 r5 s6 r6 s7 r7 s8 r8 s9 r9".split(" ");
 
 /** Returns the events and timestamps that an exercise's program prints; it runs the library's clocks. @param {number} number */
 function solution(number) {
     const printed = readFileSync(new URL(`../golden/ex${number}.txt`, import.meta.url), "utf8");
-    const rows = [...printed.matchAll(/^(\w) +(send|receive) (m\d) +(\S+)$/gm)];
+    const rows = [...printed.matchAll(/^(\w) (Sends|Receives) (m\d) +(.+)$/gm)];
     assert.equal(rows.length, 18);
-    const place = (/** @type {string[]} */ [, , verb, message]) => IN_TIME.indexOf(`${verb[0]}${message[1]}`);
-    return rows.sort((one, other) => place(one) - place(other)).map(([, node, verb, message, time]) => ({ event: `${node} ${verb}s ${message}`, time }));
+    const written = (/** @type {string} */ time) => time.replace("[", "⟨").replace("]", "⟩").replaceAll(" ", "");
+    const place = (/** @type {string[]} */ [, , verb, message]) => IN_TIME.indexOf(`${verb[0].toLowerCase()}${message[1]}`);
+    rows.sort((one, other) => place(one) - place(other));
+    return rows.map(([, node, verb, message, time]) => ({ event: `${node} ${verb.toLowerCase()} ${message}`, time: written(time) }));
 }
 
 /** A reader who works on the diagram of one exercise. */
@@ -76,6 +79,30 @@ const MISTAKES = {
         ["C sends m6", "2,-3,3,0", /not a vector of whole numbers/],
     ],
 };
+
+/** Returns the answers in a table of arrivals, and a function that checks the entries. @param {string} name */
+function arrivalsTable(name) {
+    const html = readFileSync(new URL(`../golden/other-arrivals-${name}.md`, import.meta.url), "utf8");
+    const headings = [...html.matchAll(/"rowgroup">(.*?)</g)].map(([, heading]) => heading);
+    const answers = [...html.matchAll(/<\/td><td>([^<]*)/g)].map(([, answer]) => answer);
+    const script = readFileSync(new URL("../../web/review/arrivals.js", import.meta.url), "utf8");
+    const ArrivalsChecker = runInNewContext(`${script}; ArrivalsChecker`);
+    const checker = new ArrivalsChecker(headings, answers.map((answer, at) => ({ answer, name: `cell ${at}` })));
+    return { answers, check: (/** @type {string[]} */ texts) => /** @type {{ is: string, why: string }[]} */ (checker.check(texts)) };
+}
+
+/** Tables with one mistake that is carried on correctly: the entries, the marks that they get, and the advice. @type {[string, string, string, RegExp][]} */
+const CARRIED_ON = [
+    ["causal", "m2 010 - m4 011 - m1 111 - m3 211 -", "✗↑↑✓↑↑↑✓✓✓✓✓", /^m2 does not pass the test yet: no entry of its deps/],
+    ["causal", "- 000 m2 m4 001 m2 m1 101 m2 m2,m3 211 -", "✓✓✓✓✓✓✗↑↑↑✓✓", /test the buffer again/],
+    ["causal", "- 000 m2 - 000 m2,m4 m4,m1,m2 111 - m3 211 -", "✓✓✓✗↑↑↑✓✓✓✓✓", /^A message passes the test here/],
+    ["causal", "- 010 m2 m4 011 m2 m1,m2 121 - m3 221 -", "✓✗✓✓↑✓✓↑✓✓↑✓", /B is too high\. m2 counts only once C has delivered it/],
+    ["causal", "- 000 m2 m4 001 - m1 101 - m3 201 -", "✓✓✓✓✓✗↑↑✓✓↑✓", /^m2 stays in the buffer/],
+    ["leader", "- 000 - - 000 m4 m1 010 m4 - 010 m3,m4", "✓✓✗✓✓↑↑↑✓↑↑↑", /does not deliver m2 on arrival/],
+    ["leader", "- 000 m2 - 000 m2,m4 m1,m2 020 m4 m3,m4 121 -", "✓✓✓✓✓✓✓✓✓✓✗✓", /A is too high\. .* from which the message arrived/],
+    ["lamport", "- 010 m2 - 015 m2,m4 m1 115 m2,m4 - 315 m2,m3,m4", "✓✗✓✓↑✓✓↑✓↑↑↑", /B is too low\. The timestamp of m2/],
+    ["lamport", "- 030 m2 - 035 m2,m4 m1 135 m2,m4 m2,m3 335 m4", "✓✓✓✓✓✓✓✓✓✗✓✓", /by timestamp, and then by the name/],
+];
 
 /** Returns the fields that are too small, cut off their text, or cover something. It runs in the browser. @param {Element} figure */
 function misplaced(figure) {
@@ -193,6 +220,30 @@ export async function testTimestamps({ open, test, barriers }) {
         const overflows = await page.locator(".arrivals .table-wrapper").evaluateAll((all) => all.map((it) => it.scrollWidth > it.clientWidth));
         assert.deepEqual(overflows, Array(7).fill(false));
         assert.deepEqual(troubles, []);
+    });
+
+    await test("arrivals: a mistake gets its own advice, and the entries that inherit it are told apart", async () => {
+        /** @type {Record<string, string>} */
+        const marks = { right: "✓", wrong: "✗", follows: "↑" };
+        for (const [name, entries, expected, advice] of CARRIED_ON) {
+            const verdicts = arrivalsTable(name).check(entries.split(" "));
+            assert.equal(verdicts.map(({ is }) => marks[is]).join(""), expected, entries);
+            const first = verdicts.findIndex(({ is }) => is === "wrong");
+            assert.match(verdicts[first].why, advice);
+            for (const { why } of verdicts.filter(({ is }) => is === "follows")) assert.ok(why.includes(`“cell ${first}”`), why);
+        }
+        // In an empty table, the checker's rules fill every gap. If they disagreed with the
+        // algorithms, some wrong entry would seem to inherit a mistake, or get no true advice.
+        for (const name of ["causal", "leader", "lamport"]) {
+            const { answers, check } = arrivalsTable(name);
+            for (const [at, answer] of answers.entries()) {
+                for (const text of [answer, "m1", "m2", "m3", "m4", "-", "999"]) {
+                    const { is, why } = check(answers.map(() => "").with(at, text))[at];
+                    assert.equal(is === "right", text === answer.replace("–", "-") || text === answer, `${name}, ${at}: ${text}`);
+                    assert.ok(is !== "follows" && !why.includes("undefined"), `${name}, ${at}: ${text}: ${why}`);
+                }
+            }
+        }
     });
 
     await test("exercise 18: the page checks parts (b) to (d)", async () => {

@@ -15,7 +15,7 @@ class ReviewFile {
         const input = make("input", { type: "file", accept: ".json,application/json", hidden: true, "aria-label": "File with your progress", change: () => void this.#load(input) });
         this.element = make("details", { class: "review-file" },
             make("summary", {}, "Your progress as a file"),
-            make("p", {}, "What you have read, solved and answered stays in this browser, and is sent nowhere. So do your drafts in Rust and Python, your places in the labs, and your settings. A file takes all of it to another browser."),
+            make("p", {}, "What you have read, solved and answered, here or in the lessons, stays in this browser, and is sent nowhere. So do your drafts in Rust and Python, your places in the labs, and your settings. A file takes all of it to another browser."),
             make("p", {}, "The notebook asks your browser to keep it, but the browser may refuse. The progress also belongs to this address: at another one, even if only the port differs, the notebook starts empty until you load the file there."),
             make("div", { class: "review-row" },
                 button("Save to a file", () => this.#say(this.save())),
@@ -56,7 +56,7 @@ class ReviewFile {
             };
             const kept = differing.length > 0 && !replaces ? ` This browser has kept its own drafts of ${differing.join(", ")}.` : "";
             this.#say(`${file.name} is loaded: ${count("section", progress.read)} read, ${count("exercise", progress.solved)} solved, ${count("question", progress.cards)} answered, `
-                + `${count("draft", work.rust, drafts)}, ${count("place", work.places)} in the labs, ${count("setting", work.settings)}.${kept}`);
+                + `${count("draft", work.rust, drafts)}, ${count("form", progress.answers)} with your answers, ${count("place", work.places)} in the labs, ${count("setting", work.settings)}.${kept}`);
         } catch (error) {
             this.#say(`${file.name} cannot be loaded: ${error instanceof Error ? error.message : error}. Nothing was changed.`);
         }
@@ -64,7 +64,7 @@ class ReviewFile {
     }
 
     #delete() {
-        if (!confirm("Delete the record of the sections you have read, the exercises you have solved and your answers in the review?")) return;
+        if (!confirm("Delete the record of the sections you have read, the exercises you have solved, and your answers in the lessons and in the review?")) return;
         notebookProgress.set((progress) => Object.assign(progress, notebookProgress.nothing()));
         this.#actions.onDelete();
         this.#say("Your progress has been deleted, except for your drafts, your settings and what you have done in the labs.");

@@ -4,8 +4,8 @@
 /** The marker that identifies a progress file. */
 const REVIEW_FILE = "progress in Distributed Systems, runnable";
 
-/** The version of the file. Version 1 lacks the parts of `Work`. */
-const REVIEW_VERSION = 2;
+/** The version of the file. Version 1 lacks the parts of `Work`, and version 2 the typed answers. */
+const REVIEW_VERSION = 3;
 
 /** Serialises all that the browser has stored. @param {Progress} progress @param {Work & { challenges: Record<string, string[]>, drafts: PythonDraft[] }} rest */
 function reviewSaved(progress, rest) {
@@ -34,8 +34,9 @@ function reviewRead(text) {
     }
     if (file?.what !== REVIEW_FILE) throw new Error("it was not saved by this page");
     if (file.version === 1) file = { begun: {}, ...file, rust: {}, places: {}, settings: {} };
+    if (file.version === 1 || file.version === 2) file = { ...file, answers: {} };
     else if (file.version !== REVIEW_VERSION) {
-        throw new Error(`it has the version ${JSON.stringify(file.version)}, and this copy of the notebook reads versions 1 and 2 only`);
+        throw new Error(`it has the version ${JSON.stringify(file.version)}, and this copy of the notebook reads versions 1 to ${REVIEW_VERSION} only`);
     }
     const isTime = (/** @type {unknown} */ it) => Number.isFinite(it) && !Number.isNaN(new Date(Number(it)).getTime());
     const isDate = (/** @type {unknown} */ it) => typeof it === "string" && !Number.isNaN(Date.parse(it));
@@ -45,6 +46,7 @@ function reviewRead(text) {
         ["read", "a time", isTime],
         ["solved", "a page and a time", (it) => isText(it?.page) && isTime(it.at)],
         ["begun", "a list of headings and a duration", (it) => Array.isArray(it?.seen) && it.seen.every(isText) && Number.isFinite(it.spent)],
+        ["answers", "a list of answers and a time", (typed) => Array.isArray(typed?.texts) && typed.texts.every(isText) && isTime(typed.at)],
         ["labs", "a page", isText],
         ["rust", "a draft", (it) => isText(it?.text) && isText(it.original ?? "")],
         ["places", "an address", isText],
@@ -59,15 +61,16 @@ function reviewRead(text) {
         const wrong = Object.entries(found).find(([, value]) => !is(value));
         if (wrong) throw new Error(`${part}, ${JSON.stringify(wrong[0])}: this is not ${wanted}: ${JSON.stringify(wrong[1])?.slice(0, 80)}`);
     }
-    const { read, begun, solved, labs, cards, challenges, last, rust, places, settings } = file;
+    const { read, begun, solved, answers, labs, cards, challenges, last, rust, places, settings } = file;
     const isPlace = last === null || (isText(last?.page) && isText(last.id) && isText(last.title) && isTime(last.at));
     if (!isPlace) throw new Error(`last: this is not a place in the notebook: ${JSON.stringify(last)?.slice(0, 80)}`);
-    return { progress: { version: 1, read, begun, solved, labs, cards, last, next: 0 }, challenges, drafts: file.drafts ?? [], work: { rust, places, settings } };
+    return { progress: { version: 1, read, begun, solved, answers, labs, cards, last, next: 0 }, challenges, drafts: file.drafts ?? [], work: { rust, places, settings } };
 }
 
 /**
- * Merges imported progress into the local progress. For each question, the more recently reviewed state wins. A time in
- * the future comes from a wrong clock, and counts as the oldest.
+ * Merges imported progress into the local progress. For each question, the more recently reviewed state wins. For each form,
+ * the more recent answers win, and the older ones fill their gaps. A time in the future comes from
+ * a wrong clock, and counts as the oldest.
  * @param {Progress} here @param {Progress} there @param {number} now
  */
 function reviewMerge(here, there, now) {
@@ -78,6 +81,11 @@ function reviewMerge(here, there, now) {
         if (!(page in here.read)) here.begun[page] = { seen: [...new Set([...own.seen, ...seen])], spent: Math.max(own.spent, spent) };
     }
     here.solved = { ...there.solved, ...here.solved };
+    for (const [form, theirs] of Object.entries(there.answers)) {
+        const ours = Object.hasOwn(here.answers, form) ? here.answers[form] : theirs;
+        const [older, newer] = trusted(theirs.at) > trusted(ours.at) ? [ours, theirs] : [theirs, ours];
+        here.answers[form] = { texts: newer.texts.map((text, field) => text || (older.texts[field] ?? "")), at: newer.at };
+    }
     here.labs = { ...there.labs, ...here.labs };
     const asked = (/** @type {Known | undefined} */ known) => (known ? trusted(Date.parse(known.last_review ?? "")) : -1);
     for (const [id, known] of Object.entries(there.cards)) {

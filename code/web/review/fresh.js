@@ -5,6 +5,7 @@
  * @typedef {object} Fresh
  * @property {string} id
  * @property {string} page the page that explains it
+ * @property {string} see the id of the heading on that page
  * @property {string} chapter the module of the labs that knows the answer
  * @property {string} lab
  * @property {string} [live] the page on which the lab is, if it is another one
@@ -372,16 +373,16 @@ function freshHistory(engine, seed) {
 
 /** @type {Fresh[]} */
 const FRESH = [
-    { id: "fresh-fifo-delivered", page: "ch02-models/2.4-fifo-links", chapter: "models", lab: "fifo-link", ask: freshDelivered },
-    { id: "fresh-lamport", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshLamport },
-    { id: "fresh-vectors", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectors },
-    { id: "fresh-vector-timestamp", page: "ch04-broadcast/4.1-logical-time", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectorTimestamp },
-    { id: "fresh-causal-order", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "causal-broadcast", ask: freshCausalOrder },
-    { id: "fresh-dependencies", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "causal-broadcast", ask: freshDependencies },
-    { id: "fresh-total-order", page: "ch04-broadcast/4.3-ordering", chapter: "broadcasts", lab: "lamport-total-order", ask: freshTotalOrder },
-    { id: "fresh-candidates", page: "ch06-consensus/6.2-raft", chapter: "consensus", lab: "raft", ask: freshCandidates },
-    { id: "fresh-committed", page: "ch06-consensus/6.2-raft", chapter: "consensus", lab: "raft", ask: freshCommitted },
-    { id: "fresh-history", page: "ch07-replica-consistency/7.2-linearizability", chapter: "register", lab: "linearizable", ask: freshHistory },
+    { id: "fresh-fifo-delivered", page: "ch02-models/2.4-fifo-links", see: "what-a-fifo-link-guarantees", chapter: "models", lab: "fifo-link", ask: freshDelivered },
+    { id: "fresh-lamport", page: "ch04-broadcast/4.1-logical-time", see: "the-code-of-the-lamport-clock", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshLamport },
+    { id: "fresh-vectors", page: "ch04-broadcast/4.1-logical-time", see: "comparing-vectors", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectors },
+    { id: "fresh-vector-timestamp", page: "ch04-broadcast/4.1-logical-time", see: "vector-clocks", chapter: "broadcasts", lab: "causal-broadcast", live: "ch04-broadcast/4.3-ordering", ask: freshVectorTimestamp },
+    { id: "fresh-causal-order", page: "ch04-broadcast/4.3-ordering", see: "the-answer-after-the-question-causal-broadcast", chapter: "broadcasts", lab: "causal-broadcast", ask: freshCausalOrder },
+    { id: "fresh-dependencies", page: "ch04-broadcast/4.3-ordering", see: "the-answer-after-the-question-causal-broadcast", chapter: "broadcasts", lab: "causal-broadcast", ask: freshDependencies },
+    { id: "fresh-total-order", page: "ch04-broadcast/4.3-ordering", see: "one-order-for-all-lamport-clocks", chapter: "broadcasts", lab: "lamport-total-order", ask: freshTotalOrder },
+    { id: "fresh-candidates", page: "ch06-consensus/6.2-raft", see: "who-may-win", chapter: "consensus", lab: "raft", ask: freshCandidates },
+    { id: "fresh-committed", page: "ch06-consensus/6.2-raft", see: "own-term", chapter: "consensus", lab: "raft", ask: freshCommitted },
+    { id: "fresh-history", page: "ch07-replica-consistency/7.2-linearizability", see: "how-a-checker-decides", chapter: "register", lab: "linearizable", ask: freshHistory },
 ];
 
 /** Returns whether an arrow passes through the start of another one, so that it seems to begin there too. @param {Task} task */

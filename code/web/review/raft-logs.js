@@ -1,6 +1,6 @@
 // @ts-check
 // Checks the answers to parts (b) to (d) of exercise 18. It works them out from the table of logs, so no page contains them.
-/* global labLoad, make, path_to_root */
+/* global labLoad, make, notebookProgress, path_to_root */
 
 (() => {
     /** The terms of a node's entries. @typedef {number[]} Log */
@@ -37,13 +37,14 @@
         const [input, says] = [make("input", { type: "text", size: 8, autocomplete: "off" }), make("span", { role: "status" })];
         input.addEventListener("input", () => says.replaceChildren());
         const check = () => input.value.trim() && says.replaceChildren(read(input.value) === answer ? " ✓ Right." : ` ✗ Not yet. ${hint}`);
-        return { element: make("p", {}, make("label", {}, `${asks}: `, input), says), check };
+        return { element: make("p", {}, make("label", {}, `${asks}: `, input), says), input, check };
     }
 
     /** @param {HTMLElement} place @param {HTMLTableElement} table */
     function offer(place, table) {
         const logOf = (/** @type {HTMLTableRowElement} */ row) => [...(row.textContent ?? "").matchAll(/term (\d+)/g)].map(([, term]) => Number(term));
         const fields = questions(new Map([...table.tBodies[0].rows].map((row) => [row.cells[0].textContent?.trim() ?? "", logOf(row)]))).map(field);
+        notebookProgress.keepAnswers("Exercise 18", fields.map(({ input }) => input));
         const submit = (/** @type {Event} */ event) => {
             event.preventDefault();
             fields.forEach(({ check }) => check());
@@ -61,5 +62,8 @@
     const table = tables.at(-1);
     if (!place || !table || location.pathname.endsWith("/print.html")) return;
     const onload = () => void labLoad(["dom"]).then(() => offer(place, table));
-    document.head.append(Object.assign(document.createElement("script"), { src: `${path_to_root}lab/scripts.js`, onload }));
+    const start = () => document.head.append(Object.assign(document.createElement("script"), { src: `${path_to_root}lab/scripts.js`, onload }));
+    // The reader's progress comes from a script at the end of the page.
+    if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", start);
+    else start();
 })();

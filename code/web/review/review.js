@@ -209,7 +209,7 @@ class Review {
             fill(saying, right ? "✓ That is right." : `✗ Not quite. You chose: ${said.join(", ") || "none"}. The answer is: ${task.answer.join(", ") || "none"}.`);
             row.remove();
             const address = `${fresh.live ?? fresh.page}.html#lab`;
-            fill(end, ...task.proof, this.links(`${fresh.page}.html`, `${address}${task.address ? `=${task.address}` : `-${fresh.lab}`}`, "Read it again"));
+            fill(end, ...task.proof, this.links(`${fresh.page}.html#${fresh.see}`, `${address}${task.address ? `=${task.address}` : `-${fresh.lab}`}`, "Read it again"));
             end.after(right ? this.grades(item, 2) : this.grades(item, 1, 1));
         };
         const show = () => {

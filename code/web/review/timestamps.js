@@ -2,7 +2,7 @@
 // Diagrams with `ask:`, in which the reader types the timestamps. The page has only the causes of each event
 // (code/tools/pages/src/steps/diagrams/spacetime/ask.rs). Each such diagram loads this script.
 // So does a page with tables of arrivals to fill in, whose cells contain the answers (code/tests/broadcast/arrivals.rs).
-/* global path_to_root */
+/* global ArrivalsChecker, notebookProgress, path_to_root */
 
 (() => {
     /**
@@ -208,8 +208,9 @@
          * @param {{ check(texts: string[]): Verdict[] }} checker
          * @param {{ label: string, inputmode: string }[]} asks one for each field
          * @param {string} noun what the reader types in a field
+         * @param {string} name under which the answers are stored
          */
-        constructor(figure, checker, asks, noun) {
+        constructor(figure, checker, asks, noun, name) {
             this.figure = figure;
             this.checker = checker;
             this.noun = noun;
@@ -230,18 +231,7 @@
             // On a button, mdBook would take an arrow key to mean that the page should be turned.
             this.bar.addEventListener("keydown", (event) => event.stopPropagation());
             figure.classList.add("stamps");
-            this.remember(`stamps ${location.pathname} ${asks.map(({ label }) => label)}`);
-        }
-
-        /** Keeps the typed text under this key while the tab is open, so that it survives a reload. @param {string} key */
-        remember(key) {
-            try {
-                const saved = (sessionStorage.getItem(key) ?? "").split("\n");
-                this.inputs.forEach((input, at) => (input.value = saved[at] ?? ""));
-                this.figure.addEventListener("input", () => sessionStorage.setItem(key, this.inputs.map(({ value }) => value).join("\n")));
-            } catch {
-                // Without browser storage, the fields start empty.
-            }
+            notebookProgress.keepAnswers(name, this.inputs);
         }
 
         /** @param {number} at @param {string} label @param {string} inputmode */
@@ -316,7 +306,9 @@
             const checker = new Checker(asked);
             const { events, isVector, nodes, zero } = checker;
             const [clock, inputmode] = isVector ? ["Vector", "decimal"] : ["Lamport", "numeric"];
-            super(figure, checker, events.map(({ says }) => ({ label: `${clock} timestamp of: ${says}`, inputmode })), "timestamp");
+            const asks = events.map(({ says }) => ({ label: `${clock} timestamp of: ${says}`, inputmode }));
+            // A diagram has no id. If its author changes the events, the answers no longer apply.
+            super(figure, checker, asks, "timestamp", `${clock} timestamps: ${events.map(({ says }) => says).join(", ")}`);
             this.events = events;
             const [width, height] = ["width", "height"].map((name) => Number(svg.getAttribute(name)));
             events.forEach(({ left, width, y }, at) => (this.fields[at].style.cssText = `--left: ${left}; --width: ${width}; --y: ${y}`));
@@ -354,36 +346,17 @@
         }
     }
 
-    /** The advice for a wrong entry in a table of arrivals, by the heading of its column. @type {Record<string, string>} */
-    const ADVICE = {
-        "C delivers": "Apply the test to the buffer, and again after each delivery. List the messages in the order of their delivery.",
-        "delivered is now": "For each of A, B and C, count the messages that C has delivered so far which arrived from that node.",
-        "heard is now": "For each of A, B and C, give the latest timestamp that C has received from that node, or 0 if there is none.",
-        "buffer is now": "The buffer contains every message that has arrived and has not been delivered.",
-    };
-
-    /** Compares an entry of a table with its answer. @param {string} text @param {{ column: string, answer: string }} cell @returns {Verdict} */
-    function compare(text, { column, answer }) {
-        const typed = text.normalize("NFKC").trim();
-        if (typed === "") return { is: "empty", why: "" };
-        // Every number in these tables has one digit, so the reader needs neither the letter m nor commas.
-        const [theirs, right] = [typed, answer].map((entry) => [...(entry.match(/\d/g) ?? [])]);
-        if (theirs.length === 0 && !/^([-–—∅]|none|nothing|empty|\{\}|\[\])$/i.test(typed)) {
-            return { is: "unreadable", why: "Type messages as in m1, m2, a vector as in 0,0,0, and a dash for no message." };
-        }
-        if (column.startsWith("buffer")) for (const digits of [theirs, right]) digits.sort();
-        return theirs.join() === right.join() ? { is: "right", why: "" } : { is: "wrong", why: ADVICE[column] };
-    }
-
     /** The fields in a table of arrivals. The tests of a row appear once its entries are right. */
     class Table extends Form {
         /** @param {Element} figure @param {HTMLTableElement} table */
         constructor(figure, table) {
             const cells = [...table.tBodies].flatMap(({ rows: [arrival, row] }) => [...row.cells].slice(1).map((cell) => {
                 const column = table.rows[0].cells[cell.cellIndex].textContent;
-                return { cell, column, answer: cell.textContent, label: `${arrival.textContent}: ${column}`, inputmode: "text" };
+                const label = `${arrival.textContent}: ${column}`;
+                return { cell, answer: cell.textContent, label, name: label.replace(/ from .*:/, ":"), inputmode: "text" };
             }));
-            super(figure, { check: (texts) => texts.map((text, at) => compare(text, cells[at])) }, cells, "entry");
+            const headings = [...table.tBodies].map(({ rows: [arrival] }) => arrival.textContent);
+            super(figure, new ArrivalsChecker(headings, cells), cells, "entry", table.ariaLabel ?? "");
             cells.forEach(({ cell }, at) => cell.replaceChildren(element("span", { class: "stamps-answer" }, cells[at].answer), this.fields[at]));
             const reveal = element("button", { type: "button", "aria-pressed": "false" }, "Show the answers");
             reveal.addEventListener("click", () => (reveal.ariaPressed = String(figure.classList.toggle("stamps-revealed"))));
@@ -396,17 +369,22 @@
     }
 
     if (location.pathname.endsWith("/print.html")) return;
-    const style = element("link", { rel: "stylesheet", href: `${path_to_root}review/timestamps.css` });
-    style.addEventListener("load", () => {
+    /** Adds a style or a script to the page, and waits for it. @param {HTMLElement} file */
+    const load = (file) => new Promise((onload) => document.head.append(Object.assign(file, { onload })));
+    const start = async () => {
+        await load(element("link", { rel: "stylesheet", href: `${path_to_root}review/timestamps.css` }));
         for (const template of document.querySelectorAll(/** @type {"template"} */ ("figure.run > template[data-ask]"))) {
             const [figure, svg] = [template.parentElement, template.content.querySelector("svg")];
             template.remove();
             if (figure && svg) new Diagram(figure, svg, JSON.parse(template.dataset.ask ?? ""));
         }
+        if (document.querySelector(".arrivals-ask")) await load(element("script", { src: `${path_to_root}review/arrivals.js` }));
         for (const figure of document.querySelectorAll(".arrivals-ask:not(.stamps)")) {
             const table = figure.querySelector("table");
             if (table) new Table(figure, table);
         }
-    });
-    document.head.append(style);
+    };
+    // The reader's progress comes from a script at the end of the page.
+    if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", start);
+    else void start();
 })();
