@@ -225,7 +225,7 @@ export async function testLabs({ open, test, each, barriers }) {
             const { box } = await lab(path, name, { reducedMotion: "reduce" });
             await new Visitor(box).enter("Break it");
             await click(box, "Search for another counterexample");
-            await box.getByText("The smallest run found").waitFor();
+            await box.getByText("Here is a run that breaks").waitFor();
             await box.locator(".lab-verdicts .lab-broken").first().waitFor({ state: "attached" });
             assert.match(await box.locator(".lab-status").innerText(), /^✗ The guarantee .* is broken/);
             await box.locator(".lab-culprit").getByText(/^✗ /).waitFor();

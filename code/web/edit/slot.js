@@ -1,5 +1,5 @@
 // A place in a page that shows either a program's button and listings, or its editor.
-/* global button, EditLink, ProgramDraft, ProgramEditor, ProgramListing */
+/* global button, EditLink, notebookReturn, ProgramDraft, ProgramEditor, ProgramListing */
 /* exported EditorSlot */
 
 class EditorSlot {
@@ -100,6 +100,8 @@ class EditorSlot {
         if (files && fits) this.#openLinked(files);
         const panel = this.open();
         if (isDamaged || !fits) panel.notify(EditLink.DAMAGED);
+        // After Back or a reload, the reader is where they left the page. An owner's book.toml may not list progress.js.
+        if (typeof notebookReturn !== "undefined" && notebookReturn.hasReturned()) return;
         panel.frame.scrollIntoView({ block: "center", behavior: "instant" });
         const { editor } = panel.tabs.current;
         const wanted = (files && put) || find;

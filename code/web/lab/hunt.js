@@ -43,7 +43,7 @@ class LabHunt {
                 this.showRun(found);
             }
             if (smallest) {
-                this.end("The smallest run found that breaks the guarantee.", false);
+                this.end("Here is a run that breaks the guarantee.", false);
                 this.showRun(smallest);
             }
         });

@@ -63,7 +63,10 @@ fn faults(svg: &str, outcome: &str) -> Vec<String> {
         if own.is_empty() {
             faults.push(format!("the axis lacks {time} ms"));
         }
-        heights.extend(own);
+        // A crash is a fault, and not the failure.
+        if !outcome.contains(&format!("crashed at {time} ms")) {
+            heights.extend(own);
+        }
     }
     let has_ring = |y: f64| rings.iter().any(|ring| (-8.0..NEAR).contains(&(ring - y)));
     if !heights.is_empty() && !heights.into_iter().any(has_ring) {
