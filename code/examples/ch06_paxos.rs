@@ -85,7 +85,6 @@ struct Acceptor {
 
 impl Acceptor {
     // ANCHOR: promising
-    // ANCHOR: beside on receiving Prepare
     fn promise(&mut self, b: Ballot) -> bool {
         let agrees = b > self.promised;
         if agrees {
@@ -96,7 +95,6 @@ impl Acceptor {
     // ANCHOR_END: promising
 
     // ANCHOR: accepting
-    // ANCHOR: beside on receiving Accept
     fn accept(&mut self, b: Ballot, value: Wood) -> bool {
         let agrees = b >= self.promised;
         if agrees {
@@ -194,6 +192,7 @@ impl Paxos {
     // ANCHOR_END: begin
 
     // ANCHOR: on_prepare
+    // ANCHOR: beside on receiving Prepare
     fn on_prepare(&mut self, from: NodeId, b: Ballot, ctx: &mut Context<Self>) {
         let Acceptor { promised, accepted } = self.saved.acceptor;
         if self.saved.acceptor.promise(b) {
@@ -206,6 +205,7 @@ impl Paxos {
     // ANCHOR_END: on_prepare
 
     // ANCHOR: on_accept
+    // ANCHOR: beside on receiving Accept
     fn on_accept(&mut self, from: NodeId, (b, value): Proposal, ctx: &mut Context<Self>) {
         if self.saved.acceptor.accept(b, value) {
             ctx.store(self.saved);

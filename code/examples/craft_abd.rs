@@ -74,8 +74,8 @@ struct Site {
 }
 
 // ANCHOR: layer
+// ANCHOR: beside function ask
 impl Site {
-    // ANCHOR: beside function ask
     fn ask(&self, msg: Message, ctx: &mut Context<Self>) {
         match msg {
             Message::Query(id) if self.querying.contains_key(&id) => {}

@@ -82,8 +82,8 @@ struct Node {
 }
 
 // ANCHOR: layer
+// ANCHOR: beside function acquire
 impl Node {
-    // ANCHOR: beside function acquire
     fn acquire(&mut self, ctx: &mut Context<Self>) {
         self.attempt += 1;
         self.expiry = ctx.clock().monotonic + LEASE;

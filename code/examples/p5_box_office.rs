@@ -49,8 +49,8 @@ struct Office {
 }
 
 // ANCHOR: layer
+// ANCHOR: beside function rights
 impl Office {
-    // ANCHOR: beside function rights
     fn rights(&self, me: NodeId) -> u32 {
         let received: u32 = self.given.iter().map(|(_, row)| row[me]).sum();
         SHARE + received - self.given[me].0.iter().sum::<u32>() - self.sold[me]

@@ -87,8 +87,8 @@ struct Node {
 }
 
 // ANCHOR: layer
+// ANCHOR: beside function serve
 impl Node {
-    // ANCHOR: beside function serve
     fn serve(&mut self, ctx: &mut Context<Self>) {
         if now(ctx) < self.expiry {
             for _ in 0..std::mem::take(&mut self.reads) {

@@ -69,11 +69,11 @@ impl<M: Value> Layer for DurableLamport<M> {
     type Stable = Counter;
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
+    // ANCHOR: beside on a local
     fn on_request(&mut self, step: ClockRequest<M>, ctx: &mut Context<Self>) {
         self.t += 1;
         ctx.store(Reached(self.t));
         let event = match step {
-            // ANCHOR: beside on a local
             ClockRequest::Local => Happened::Local,
             // ANCHOR: beside on request to send
             ClockRequest::Send { to, msg } => {

@@ -329,13 +329,14 @@ impl Layer for Ntp {
                 self.asked.clear();
                 self.begin_round(ctx);
             }
-            // ANCHOR: on_answer_due
             Timer::Answer(client, t1) => {
+                // ANCHOR: respond
                 if let Some(t2) = self.to_answer.remove(&(client, t1)) {
                     let t3 = time_of_day(ctx);
                     ctx.send(client, Packet::Answer { t1, t2, t3 });
                 }
-            } // ANCHOR_END: on_answer_due
+                // ANCHOR_END: respond
+            }
         }
     }
     // ANCHOR_END: server

@@ -156,7 +156,6 @@ fn conflict(one: &Part, other: &Part) -> bool {
 
 impl Replica {
     // ANCHOR: locks
-    // ANCHOR: beside on delivering Lock
     /// Takes the locks that a transaction needs away from younger transactions, unless these have
     /// already voted yes.
     fn wound(&mut self, tx: Age, part: &Part) -> Vec<Age> {
@@ -402,12 +401,15 @@ impl Layer for SmallSpanner {
         let stalled = Stalled::among(self.parts(), conflict);
         let replica = self.shards.entry(here).or_default();
         match command {
+            // ANCHOR: on_lock
+            // ANCHOR: beside on delivering Lock
             Command::Lock(tx, reads, writes) => {
                 let part = Part { reads, writes, state: State::Waits };
                 let wounded = replica.wound(tx, &part);
                 replica.parts.insert(tx, part);
                 wounded.into_iter().for_each(|tx| self.abort(tx, ctx));
             }
+            // ANCHOR_END: on_lock
             Command::Prepare(tx, at) => {
                 let vote = replica.prepare(tx, at);
                 self.on_vote(here, tx, vote, ctx);
