@@ -1,51 +1,8 @@
-//! The answers in the exercises' folders, with their tests.
+//! Cargo in the exercises' folders, each of which has its own tests.
 
 use std::process::{Command, Output};
 use tests::effort;
 use tests::programs::{exercises, text};
-
-/// Includes each answer with its tests, as `examples/program/answer.rs` does, but in the shared build.
-macro_rules! answers {
-    ($($name:ident,)*) => {$(
-        mod $name {
-            include!(concat!("../examples/", stringify!($name), "/main.rs"));
-
-            #[test]
-            fn main_succeeds() {
-                main();
-            }
-
-            mod tests {
-                include!(concat!("../examples/", stringify!($name), "/tests.rs"));
-            }
-        }
-    )*};
-}
-
-answers! {
-    ex01_shared_connection,
-    ex02_remote_or_local,
-    ex03_deduplication,
-    ex04_fifo_link,
-    ex05_fifo_recovery,
-    ex06_smearing,
-    ex07_ntp_error,
-    ex08_strict_partial_order,
-    ex09_before_after_concurrent,
-    ex10_lamport_timestamps,
-    ex11_lamport_order,
-    ex12_vector_timestamps,
-    ex13_what_timestamps_tell,
-    ex14_which_clock,
-    ex15_which_implies_which,
-    ex16_lamport_total_order,
-    ex17_physical_timestamps,
-    ex18_raft_logs,
-    ex19_abd,
-    ex20_linearizable,
-    ex21_map_converges,
-    ex22_multi_value_map,
-}
 
 /// Types a command of Cargo in an exercise's folder.
 fn cargo_in(exercise: &str, arguments: &[&str]) -> Output {
@@ -53,7 +10,7 @@ fn cargo_in(exercise: &str, arguments: &[&str]) -> Output {
     Command::new(env!("CARGO")).args(arguments).current_dir(folder).output().unwrap()
 }
 
-/// Unlike the tests above, this notices a folder whose Cargo.toml lacks a topic. It needs a build of its own.
+/// Unlike the shared build, this notices a folder whose Cargo.toml lacks a topic. It needs a build of its own.
 #[test]
 fn cargo_runs_and_tests_a_folder_without_a_warning_and_an_argument_is_refused() {
     let mut exercises = exercises();

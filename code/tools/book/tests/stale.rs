@@ -25,6 +25,7 @@ const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 const REAL: &str = "LICENSE-MIT src/ch02-models/2.4-fifo-links.md src/glossary.md src/zoo/links.md src/zoo/runs \
     src/python/fifo-link.md code/web/lab/NOTICES.txt code/web/lab/generated/sources.txt code/src code/tests/golden code/python/distsys \
     code/python/projects code/grader/templates code/zoo/originals.txt code/tools/pages/cards.json code/tools/pages/sources.txt \
+    code/examples/ex04_fifo_link/main.rs code/examples/ex05_fifo_recovery/main.rs \
     code/python/fifo/main.py code/my_code/src src/my-code.md code/tools/snippets/recorded.json";
 
 const OWN: [(&str, &str); 15] = [

@@ -322,13 +322,14 @@ fn the_diagrams_of_exercises_10_and_12_agree_with_their_programs() {
     let lesson = "ch04-broadcast/4.1-logical-time.md";
     for number in [10, 12] {
         let (blocks, printed) = exercise(lesson, number);
-        // Such as `B  receive m1   2`.
+        // Such as `B Receives m1  2`, or the same with `[1, 1, 0, 0]`.
+        let printed = printed.replace(", ", ",").replace('[', "⟨").replace(']', "⟩");
         let rows = printed.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
         let mut rows: Vec<_> =
-            rows.filter(|row| matches!(row[..], [_, "send" | "receive", _, _])).collect();
+            rows.filter(|row| matches!(row[..], [_, "Sends" | "Receives", _, _])).collect();
         assert_eq!(rows.len(), 18);
-        let start = |row: &[&str]| format!("{} {}s {} ", row[0], row[1], row[2]);
-        // The program lists the events node by node, and a diagram lists them by time.
+        let start = |row: &[&str]| format!("{} {} {} ", row[0], row[1].to_lowercase(), row[2]);
+        // The program and a diagram may list concurrent events in different orders.
         let by_time = words(&blocks[0]);
         rows.sort_by_key(|row| by_time.iter().position(|it| it.starts_with(&start(row))));
         for block in &blocks {
