@@ -16,7 +16,8 @@ fn paths(svg: &str, class: &str) -> Vec<Vec<f64>> {
         let way = between(path, " d=\"", "\"").next().unwrap();
         way.split([' ', 'M', 'L', 'V', 'C', 'Z']).filter_map(|it| it.parse().ok()).collect()
     };
-    between(svg, &format!("<path class=\"{class}\""), ">").map(numbers).collect()
+    let has_class = |path: &&str| path.split(['"', ' ']).next() == Some(class);
+    between(svg, "<path class=\"", ">").filter(has_class).map(numbers).collect()
 }
 
 /// Returns the name of the first node beyond `end`, as seen from `start`.

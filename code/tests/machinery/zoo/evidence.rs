@@ -28,8 +28,11 @@ impl Evidence {
         if !is_liveness {
             cited.extend(outcome(&trace, &cited));
         }
-        cited.extend(indications_of_arrivals(&trace, &cited));
         let mut marked = wrong_among(&trace, &cited);
+        let indications = indications_of_arrivals(&trace, &marked);
+        if !indications.is_empty() {
+            marked = indications.into_iter().collect();
+        }
         let mut named = named_nodes(&trace, &violation.explanation);
         named.retain(|&node| is_up(&trace, node));
         if cited.is_empty() {
