@@ -126,7 +126,7 @@ export async function testDesign({ root, open, test, each, barriers }) {
     await each([1280, 390], (width) =>
         test(sweep(`Run shows without being pointed at, covers no code, and a recorded output says so first (${width} pixels)`, width === 390), async () => {
             const { page } = await open(LESSON, { width });
-            const program = ".playground:has(code.editable)";
+            const program = ".playground:has(code.editable):not(details *)";
             await editorIn(page.locator(program));
             const button = page.locator(`${program} .play-button`);
             assert.equal(await style(page, `${program} .buttons`, "opacity"), "1");

@@ -1,5 +1,4 @@
 // Tests of the switch "Only the lectures", and of the addresses that lead into a lesson's second page.
-/* global notebookCards, notebookProgress */
 import assert from "node:assert/strict";
 
 const TEXTS = "ch08-case-studies/8.1-text";
@@ -71,9 +70,9 @@ export async function testLectures({ open, test }) {
         assert.ok(await page.getByText("What if both nodes insert").isVisible());
 
         await go(page, "review.html");
-        const id = await page.evaluate("notebookCards.cards.find((card) => card.beyond).id");
+        const { id, link } = await page.evaluate("notebookCards.cards.find((card) => card.beyond)");
         const cards = { [id]: { due: "2001-01-01T00:00:00Z", scheduled_days: 9, first: 1 } };
-        await page.evaluate((it) => localStorage.setItem("notebook-progress", it), JSON.stringify({ version: 1, cards }));
+        await page.evaluate((it) => localStorage.setItem("notebook-progress", it), JSON.stringify({ version: 1, read: { [link.split(".html")[0]]: 1 }, cards }));
         await page.reload();
         await page.locator(".review-box", { hasText: "(beyond the course)" }).waitFor();
     });

@@ -22,7 +22,7 @@ async function texts(page) {
  * @param {object} tools
  * @param {(path: string, how?: { bypassCSP?: boolean, theme?: string }) => Promise<{ page: Page, troubles: string[] }>} tools.open
  * @param {(name: string, body: () => Promise<void>) => Promise<void>} tools.test
- * @param {(page: Page, code?: string) => Promise<string>} tools.run runs the first snippet, replaced by `code`
+ * @param {(page: Page, code?: string) => Promise<string>} tools.run runs the last snippet outside the folds, replaced by `code`
  */
 export async function testSnippets({ open, test, run }) {
     await test("the editor is loaded when the reader comes to it, in the page's theme, and moves no text", async () => {
@@ -103,7 +103,7 @@ export async function testSnippets({ open, test, run }) {
         const { page } = await open("ch02-models/2.4-fifo-links", { bypassCSP: true });
         const code = 'let async = 15; println!("{}", async);';
         assert.match(await run(page, code), /keyword `async`/);
-        await page.locator("code.editable").first().evaluate((block) => block.classList.replace("edition2024", "edition2015"));
+        await page.locator("code.editable:not(details *)").last().evaluate((block) => block.classList.replace("edition2024", "edition2015"));
         assert.match(await run(page, code), /^15$/m);
 
         await page.route("https://play.rust-lang.org/**", (route) =>

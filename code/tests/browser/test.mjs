@@ -183,12 +183,12 @@ async function open(path, { theme = "light", width = 1200, height = 900, ...rest
 /** @typedef {Awaited<ReturnType<typeof open>>["page"]} Page */
 
 /**
- * Runs a snippet by its button and waits for what is shown below it.
+ * Runs the last snippet outside the folds by its button, and waits for what is shown below it.
  * @param {Page} page
  * @param {string} [code] what to replace the snippet by
  */
 async function run(page, code) {
-    const snippet = page.locator(".playground", { has: page.locator("code.editable") }).first();
+    const snippet = page.locator(".playground:has(code.editable):not(details *)").last();
     if (code !== undefined) {
         await editorIn(snippet);
         await snippet.locator("code.editable").evaluate((element, code) => {
