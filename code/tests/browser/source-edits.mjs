@@ -177,6 +177,7 @@ function dependentHunks() {
     assert.deepEqual(changesOf([COUNT, ""], [COPY, `${COUNT} ${COPY}`]), [`${bare(COUNT)} -${bare(COUNT)}`]);
     assert.deepEqual(changesOf([COUNT, `if true { return; } ${COUNT}`]), ["iftrue{return;}"]);
     assert.deepEqual(changesOf([COUNT, `if true { dbg!(1); ${COUNT} }`]), ["iftrue{ }", "dbg!(1);"]);
+    assert.deepEqual(changesOf([COUNT, "if self.send_seq < 9 { self.send_seq += 2; }"], ANY).slice(0, -1), ["ifself.send_seq<9{ self.send_seq+=2; }"]);
     assert.deepEqual(changesOf(["self.delivered[node])\n", "self.delivered[node]); true\n"]).length, 1);
 }
 

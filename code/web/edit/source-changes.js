@@ -19,7 +19,9 @@ class SourceChanges {
     /** @param {SourceHunk[]} hunks @returns {SourceHunk[][]} */
     static of(hunks) {
         let changes = hunks.map((hunk) => [hunk]);
-        const ties = hunks.flatMap((hunk) => [...SourceChanges.#byItems(hunk, hunks), ...SourceChanges.#byVariables(hunk, hunks), SourceChanges.#byMove(hunk, hunks)]);
+        const ties = hunks.flatMap((hunk) => [
+            ...SourceChanges.#byItems(hunk, hunks), ...SourceChanges.#byVariables(hunk, hunks), SourceChanges.#byMove(hunk, hunks), SourceChanges.#byNewBlock(hunk, hunks),
+        ]);
         for (const tied of ties) changes = SourceChanges.joined(changes, tied);
         return SourceChanges.#completed(changes);
     }
@@ -102,6 +104,19 @@ class SourceChanges {
     static #byMove(hunk, hunks) {
         const code = SourcePassages.code(hunk.removed);
         return [hunk, ...hunks.filter(({ diff, inside, added }) => code && diff === hunk.diff && inside === hunk.inside && SourcePassages.code(added) === code)];
+    }
+
+    /**
+     * Returns a hunk that opens a new block with the code that is rewritten inside, which may be
+     * right only under the block's condition.
+     * @param {SourceHunk} hunk @param {SourceHunk[]} hunks
+     */
+    static #byNewBlock(hunk, hunks) {
+        const last = hunk.added.at(-1);
+        const block = hunk.removed.length === 0 && last?.text === "{" ? last.node?.parent : undefined;
+        if (!block) return [];
+        const isInside = (/** @type {SourceToken} */ { from }) => from > block.from && from < block.to;
+        return [hunk, ...hunks.filter(({ diff, removed, added }) => diff === hunk.diff && removed.length > 0 && added.some(isInside))];
     }
 
     /** @param {SourceToken} token */
