@@ -13,7 +13,7 @@ enum Fault {
     CrashAfterCharging,
     ServerSlow,
     ResponseLost,
-    NoFault,
+    AllWell,
 }
 
 /// Sends the request once, and returns the response if it arrives before the timeout.
@@ -33,7 +33,7 @@ fn pay(fault: Fault, tries: usize) -> (&'static str, u32) {
     let mut charges = 0;
     let mut response = call(fault, &mut charges);
     for _ in 1..tries {
-        response = response.or_else(|| call(NoFault, &mut charges));
+        response = response.or_else(|| call(AllWell, &mut charges));
     }
     (response.unwrap_or("timeout"), charges)
 }
@@ -42,7 +42,7 @@ fn main() {
     println!("scenario             the shop sees  charges");
     let early = [RequestLost, ServerDown, CrashBeforeCharging];
     let late = [CrashAfterCharging, ServerSlow, ResponseLost];
-    for fault in early.into_iter().chain(late).chain([NoFault]) {
+    for fault in early.into_iter().chain(late).chain([AllWell]) {
         let (seen, charges) = pay(fault, TRIES);
         println!("{:19}  {seen:13}  {charges}", format!("{fault:?}"));
     }

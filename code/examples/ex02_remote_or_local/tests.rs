@@ -16,5 +16,5 @@ fn a_timeout_does_not_tell_whether_the_card_was_charged() {
 fn a_retry_repairs_a_lost_request_but_charges_twice_after_a_lost_response() {
     assert_eq!(pay(RequestLost, 2), ("paid", 1));
     assert_eq!(pay(ResponseLost, 2), ("paid", 2));
-    assert_eq!(pay(NoFault, 2), ("paid", 1));
+    assert_eq!(pay(AllWell, 2), ("paid", 1));
 }

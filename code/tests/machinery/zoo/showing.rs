@@ -124,8 +124,18 @@ pub(super) fn misleading(svg: &str, trace: &Trace<Text>, violation: &Violation) 
         }
     }
     let failure = red.iter().flatten().map(|&(millis, _)| millis).fold(0.0, f64::max);
+    for (node, at, word) in faults_in_force(trace, failure) {
+        if !is_told(at, word) {
+            faults.push(format!("it is not shown that {node} {word}"));
+        }
+    }
+    faults
+}
+
+/// Returns each fault that lasts until this time in milliseconds: its node, its start, and how a sentence calls it.
+fn faults_in_force(trace: &Trace<Text>, millis: f64) -> Vec<(NodeId, u64, &'static str)> {
     let mut in_force = BTreeMap::new();
-    for record in trace.records.iter().filter(|it| (it.at as f64) < (failure - 0.5) * MILLIS as f64)
+    for record in trace.records.iter().filter(|it| (it.at as f64) < (millis - 0.5) * MILLIS as f64)
     {
         match record.what {
             What::Crash { .. } => in_force.insert((record.node, None), (record.at, "crashes")),
@@ -136,10 +146,7 @@ pub(super) fn misleading(svg: &str, trace: &Trace<Text>, violation: &Violation) 
             _ => None,
         };
     }
-    let untold = in_force.into_iter().filter(|&(_, (at, word))| !is_told(at, word));
-    faults
-        .extend(untold.map(|((node, _), (_, word))| format!("it is not shown that {node} {word}")));
-    faults
+    in_force.into_iter().map(|((node, _), (at, word))| (node, at, word)).collect()
 }
 
 /// Returns the outcome of each mutant, and its layouts: one for a laptop, and unless that fits, one for a phone.
