@@ -73,7 +73,7 @@ async function guiltyChange(tools) {
     await inView(box.getByRole("button", { name: OFFER }));
     await awaited(box, OFFER);
     const said = await verdict.innerText();
-    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself\\. The rest of your edit passes[^]*together pass[^]*original\\s+B delivers bravo`));
+    assert.match(said, new RegExp(`guilty change is at fifo.rs:${lineOf("if let")}\\. It fails by itself\\. The rest of your edit passes[^]*alone passes[^]*original\\s+B delivers bravo`));
     assert.doesNotMatch(said, /\*sent|was recorded/);
     await inView(box.locator(".report-experiment b"));
     await box.locator(".run-view:visible").getByText("As the code has it").click();

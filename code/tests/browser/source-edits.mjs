@@ -175,6 +175,7 @@ function dependentHunks() {
     assert.deepEqual(changesOf([COUNT, "let sent = &mut self.send_seq; *sent += 1;"]), ["letsent=&mutself.send_seq; *sent+=1;"]);
     assert.deepEqual(changesOf([COPY, `let old = 1; ${COPY}`], [COUNT, `${COUNT} println!("{old}");`]), ['letold=1; println!("{old}");']);
     assert.deepEqual(changesOf([COUNT, ""], [COPY, `${COUNT} ${COPY}`]), [`${bare(COUNT)} -${bare(COUNT)}`]);
+    assert.equal(changesOf([SEND, ""], [COUNT, `${COUNT} let both = (msg, deps); ctx.broadcast(both);`], ANY).length, 2, "moved and reworded");
     assert.deepEqual(changesOf([COUNT, `if true { return; } ${COUNT}`]), ["iftrue{return;}"]);
     assert.deepEqual(changesOf([COUNT, `if true { dbg!(1); ${COUNT} }`]), ["iftrue{ }", "dbg!(1);"]);
     assert.deepEqual(changesOf([COUNT, "if self.send_seq < 9 { self.send_seq += 2; }"], ANY).slice(0, -1), ["ifself.send_seq<9{ self.send_seq+=2; }"]);

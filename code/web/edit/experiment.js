@@ -119,7 +119,7 @@ class ChangeExperiment {
         const [first, ...others] = this.#blamed();
         return [
             ...this.#firstFinding(first),
-            ...others.flatMap((part) => [" ", ...this.#links(part.flat()), part.flat().length > 1 ? " also fail together." : " also fails by itself."]),
+            ...others.flatMap((part) => [" ", ...this.#links(part.flat()), this.#passages(part.flat()).length > 1 ? " also fail together." : " also fails by itself."]),
             ...(soleCulprit ? [" The rest of your edit passes."] : []),
             ...(untried.length > 0 ? [" Untried alone: ", ...this.#links(untried.flat()), "."] : []),
         ];
@@ -130,7 +130,7 @@ class ChangeExperiment {
         const lead = (/** @type {string} */ text) => make("b", {}, text);
         const places = this.#links(failing.flat());
         if (failing.length === 1) {
-            const alone = failing[0].length > 1 ? "These lines depend on each other, so they count as one change. It fails by itself." : "It fails by itself.";
+            const alone = this.#passages(failing[0]).length > 1 ? "These lines depend on each other, so they count as one change. It fails by itself." : "It fails by itself.";
             return [lead(`${this.#search.soleCulprit ? "The" : "A"} guilty change is at `), ...places, `. ${alone}`];
         }
         const isCombination = failing.every((change) => this.#search.resultOf([change]) === "passes");
@@ -140,14 +140,19 @@ class ChangeExperiment {
 
     #results() {
         const { trials } = this.#search;
-        const rows = trials.map(({ hunks, result }, index) => make("div", {}, `Trial ${index + 1}: `, ...this.#links(hunks), ` ${ChangeExperiment.#RESULTS[result][Number(hunks.length > 1)]}.`));
+        const rows = trials.map(({ hunks, result }, index) => make("div", {}, `Trial ${index + 1}: `, ...this.#links(hunks), ` ${ChangeExperiment.#RESULTS[result][Number(this.#passages(hunks).length > 1)]}.`));
         return rows.length > 0 && make("div", { class: "report-prose report-trials" }, ...rows);
+    }
+
+    /** @param {SourceHunk[]} hunks */
+    #passages(hunks) {
+        const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
+        return ChangeList.passagesOf({ hunks: inOrder, changes: this.#search.changes });
     }
 
     /** @param {SourceHunk[]} hunks @returns {(string | Node)[]} */
     #links(hunks) {
-        const inOrder = this.#edit.hunks.filter((hunk) => hunks.includes(hunk));
-        const passages = ChangeList.passagesOf({ hunks: inOrder, changes: this.#search.changes });
+        const passages = this.#passages(hunks);
         // A deleted line has the number of the line that follows it, which may be a new one.
         const links = passages.slice(0, ChangeExperiment.#MOST_NAMED).map(({ place, removed, added }) => (
             make("span", {}, VerdictReport.link(place, this.#actions.goTo), added.length === 0 && " (deleted)", removed.length === 0 && " (added)")));

@@ -98,12 +98,15 @@ class SourceChanges {
     }
 
     /**
-     * Returns a hunk with those to which its code has moved within its function.
+     * Returns a hunk with those to which its code has moved within its function. The code may
+     * be reworded there, so it is enough that the fields and methods that it loses turn up.
      * @param {SourceHunk} hunk @param {SourceHunk[]} hunks
      */
     static #byMove(hunk, hunks) {
-        const code = SourcePassages.code(hunk.removed);
-        return [hunk, ...hunks.filter(({ diff, inside, added }) => code && diff === hunk.diff && inside === hunk.inside && SourcePassages.code(added) === code)];
+        const [code, lost] = [SourcePassages.code(hunk.removed), SourceChanges.#membersOnlyIn(hunk.removed, hunk.added)];
+        const isCopy = (/** @type {SourceHunk} */ { added }) => code && SourcePassages.code(added) === code;
+        const isVersion = (/** @type {SourceHunk} */ { removed, added }) => lost.length > 0 && lost.every((name) => SourceChanges.#membersOnlyIn(added, removed).includes(name));
+        return [hunk, ...hunks.filter((other) => other.diff === hunk.diff && other.inside === hunk.inside && (isCopy(other) || isVersion(other)))];
     }
 
     /**
@@ -117,6 +120,11 @@ class SourceChanges {
         if (!block) return [];
         const isInside = (/** @type {SourceToken} */ { from }) => from > block.from && from < block.to;
         return [hunk, ...hunks.filter(({ diff, removed, added }) => diff === hunk.diff && removed.length > 0 && added.some(isInside))];
+    }
+
+    /** Returns the fields and methods that some tokens name, and the others do not. @param {SourceToken[]} tokens @param {SourceToken[]} others */
+    static #membersOnlyIn(tokens, others) {
+        return tokens.filter(({ node, text }) => node?.name === "FieldIdentifier" && !others.some((other) => other.text === text)).map(({ text }) => text);
     }
 
     /** @param {SourceToken} token */
