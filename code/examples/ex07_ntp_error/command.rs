@@ -72,7 +72,7 @@ fn print(delay: Time, splits: u64) {
     for step in 0..=splits {
         let there = delay * step / splits;
         // The error does not depend on the skew, so it has the unit of the latencies: here, nanoseconds.
-        let error = answer::error(there as i64, (delay - there) as i64);
+        let error = answer::error(there as i64, (delay - there) as i64) as i64;
         worst = worst.max(error.unsigned_abs());
         let columns = [there as i64, (delay - there) as i64, delay as i64, BEHIND as i64 + error];
         let columns = columns.map(|column| format!("{:>8}", ms(column))).join(" ");

@@ -10,7 +10,7 @@ const SKEW: i64 = 40;
 const PROCESSING: i64 = 3;
 
 /// Returns the error of the estimate θ, if the request takes time x and the response time y.
-pub(crate) fn error(x: i64, y: i64) -> i64 {
+pub(crate) fn error(x: i64, y: i64) -> f64 {
     let t1 = 1_000;
     let t2 = t1 + x + SKEW;
     let t3 = t2 + PROCESSING;
@@ -18,13 +18,13 @@ pub(crate) fn error(x: i64, y: i64) -> i64 {
 
     // The client knows only these four timestamps.
     let delta = (t4 - t1) - (t3 - t2);
-    let theta = t3 + delta / 2 - t4;
-    theta - SKEW
+    let theta = (t3 - t4) as f64 + delta as f64 / 2.0;
+    theta - SKEW as f64
 }
 
 fn main() {
     println!("request x  response y  error");
-    let mut worst = 0;
+    let mut worst: f64 = 0.0;
     for x in MIN_LATENCY..=DELAY - MIN_LATENCY {
         let y = DELAY - x;
         println!("{x:9}  {y:10}  {:5}", error(x, y));
@@ -32,5 +32,6 @@ fn main() {
     }
     println!("With a delay of {DELAY} ms, the maximum error is {worst} ms.");
 
-    assert_eq!(worst, (DELAY + 1) / 2 - MIN_LATENCY, "the maximum error should be δ/2 − m");
+    let bound = DELAY as f64 / 2.0 - MIN_LATENCY as f64;
+    assert_eq!(worst, bound, "the maximum error should be δ/2 − m");
 }

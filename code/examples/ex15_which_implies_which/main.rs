@@ -59,11 +59,11 @@ fn all_runs() -> BTreeSet<Vec<Vec<Step>>> {
 
 fn main() {
     let runs: Vec<_> = all_runs().iter().map(|run| orders(run, MESSAGES)).collect();
-    println!("FIFO   total  causal  runs");
-    for [fifo, total] in [[false, false], [false, true], [true, false], [true, true]] {
-        for causal in [false, true] {
+    println!("FIFO   causal  total  runs");
+    for [fifo, causal] in [[false, false], [false, true], [true, false], [true, true]] {
+        for total in [false, true] {
             let count = runs.iter().filter(|&&run| run == [fifo, causal, total]).count();
-            println!("{fifo:5}  {total:5}  {causal:6}  {count:4}");
+            println!("{fifo:5}  {causal:6}  {total:5}  {count:4}");
         }
     }
 }
