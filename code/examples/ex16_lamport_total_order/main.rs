@@ -19,7 +19,8 @@ fn orders<N: Node>(node: N) -> [Vec<Msg>; 3]
 where
     N::Implements: Service<Request = Broadcast<Msg>, Indication = Deliver<Msg>>,
 {
-    let mut world = World::new(1, vec![node; 3]).with_network(Network::fair_loss());
+    let lossy = Network::fair_loss();
+    let mut world = World::new(1, vec![node; 3]).with_network(lossy);
     for (sender, msg) in MESSAGES {
         world.request(sender, Broadcast { msg });
     }

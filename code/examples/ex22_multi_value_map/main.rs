@@ -23,7 +23,8 @@ const STORIES: [(&str, &[Round]); 3] = [
 
 /// Plays a story on a lossy network, and returns the titles that all nodes hold in the end.
 fn titles(node: impl Node<Implements = SharedMap<u8, Title>>, story: &[Round]) -> Vec<Title> {
-    let mut world = World::new(1, vec![node; 3]).with_network(Network::fair_loss());
+    let lossy = Network::fair_loss();
+    let mut world = World::new(1, vec![node; 3]).with_network(lossy);
     for &round in story {
         for &(writer, value) in round {
             world.request(writer, MapRequest::Set { key: 0, value });
