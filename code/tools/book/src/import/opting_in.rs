@@ -103,18 +103,20 @@ impl Signs {
     pub(super) fn report(&self, listed: &BTreeSet<String>) -> Vec<String> {
         const OPT_IN: &str =
             "give it `publish: true`, or `public:: true` in Logseq, and import again";
-        let by_selection = format!("{OPT_IN}. With --all, the selection does not count");
+        let by_selection = format!("{OPT_IN}. With --all, it needs no such mark");
+        let by_tool =
+            "change its date, that tool's settings or the mdBook's SUMMARY.md, and import again";
         let by_hand = "list it in SUMMARY.md, and import again";
         let mut lines = Vec::new();
         for (pages, why, how) in [
-            (&self.excluded, "their tool would not publish them", "change that, and import again"),
-            (&self.unselected, "these notes are published by selection", &by_selection),
+            (&self.excluded, "their tool would not publish them", by_tool),
+            (&self.unselected, "these notes mark their public pages", &by_selection),
             (&self.doubtful, "they look like drafts, private notes or conflict copies", by_hand),
         ] {
             let (kept, held_back) = (pages & listed, pages - listed);
             if !kept.is_empty() {
                 lines.push(format!(
-                    "warning: these pages may be private, because {why}: {}. They stay published, because SUMMARY.md lists them. To withdraw one, put `publish: false` into front matter above its title, or `public:: false` in Logseq.",
+                    "warning: these pages may be private, because {why}: {}. They stay public, because SUMMARY.md lists them. To make one private, put `publish: false` into front matter above its title, or `public:: false` in Logseq.",
                     named(&kept)
                 ));
             }

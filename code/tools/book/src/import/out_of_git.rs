@@ -122,10 +122,10 @@ fn changes(
     let released =
         all.iter().filter(|file| old.entry_for(file).is_some() && new.entry_for(file).is_none());
     let heading = format!(
-        "Git ignores what stays private in src/{folder}, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\"."
+        "Git ignores what stays private in src/{folder}, so keep a backup of it. `cargo book serve` still shows you its pages."
     );
     let released =
-        by_folder("No longer held back, so a commit gets them:", &released.cloned().collect());
+        by_folder("No longer private, so a commit gets them:", &released.cloned().collect());
     [by_folder(&heading, &kept.collect()), released].concat()
 }
 

@@ -53,7 +53,7 @@ fn pages_are_listed_by_number_or_as_their_index_links_them() {
         - [Clocks \\[1\\]](n/week-2.md)\n  - [Week 10](<n/Week 10.md>)\n\n# Study";
     let summary = SUMMARY.replace("# Study", lines);
     let report = [
-        "Git ignores what stays private in src/n, so keep a backup of it. `cargo book serve` shows you any such pages under \"Held back\".",
+        "Git ignores what stays private in src/n, so keep a backup of it. `cargo book serve` still shows you its pages.",
         "  src/n: .trash",
         out_of_git::WITHOUT_REPOSITORY,
         "The site leaves out front matter, but a commit has it. Its keys are: title.",
@@ -378,7 +378,7 @@ fn if_some_pages_opt_in_the_others_wait_for_the_owner() {
     run(project, &project.root().join("v"), Consent::All).unwrap();
     let (report, summary) = import(&fixture, "v");
     assert!(summary.contains("Journal") && project.src().join("v/scan.png").exists());
-    assert!(report.contains("selection: Journal.md. They stay published"), "{report}");
+    assert!(report.contains("public pages: Journal.md. They stay public"), "{report}");
 }
 
 #[test]

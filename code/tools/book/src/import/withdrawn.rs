@@ -95,8 +95,7 @@ pub(super) fn remove_copies(
         } else if needed.contains(&format!("src/{path}")) && !is_outdated && !is_page(&file) {
             "a page of yours uses it"
         } else {
-            remove(import, &file, is_gone)
-                .with_context(|| format!("cannot withdraw src/{path}"))?;
+            remove(import, &file, is_gone).with_context(|| format!("cannot remove src/{path}"))?;
             hashes.remove(&file);
             removed.insert(file);
             continue;
@@ -110,11 +109,10 @@ pub(super) fn remove_copies(
     hashes.retain(|file, _| import.copy(file).exists() || import.from.join(file).exists());
     let (gone, others): (Vec<_>, Vec<_>) =
         removed.iter().partition(|file| !import.from.join(file).exists());
-    for (files, whither) in
-        [(gone, format!(" to {KEPT}, because their originals are gone")), (others, String::new())]
-    {
-        let line =
-            format!("Withdrawn from src/{}{whither}: {}.", import.name, named(files.clone()));
+    let of_gone = format!("their originals are gone. {KEPT} keeps them");
+    for (files, why) in [(gone, &*of_gone), (others, "they are private or unused now")] {
+        let names = named(files.clone());
+        let line = format!("Removed from src/{}, because {why}: {names}.", import.name);
         import.report.extend((!files.is_empty()).then_some(line));
     }
     Ok(())

@@ -81,7 +81,7 @@ impl Reason {
             Self::Folder => "because it is in the private folder",
             Self::FrontMatter => "because of front matter",
             Self::Ignored => "because of git's ignore rules",
-            Self::HeldBack => "until an import releases what it has held back",
+            Self::HeldBack => "until an import makes it public",
             Self::Dot => "because of a dot in the name",
             Self::Backup => "as backups or other versions",
         }

@@ -91,7 +91,7 @@ fn changes(kept: &[String], released: &[String]) -> Vec<String> {
     if !kept.is_empty() {
         notes.push(format!(
             "note: from now on, git ignores these files, which are private or go with private text, so keep a backup of them: {}. \
-             A file is released when a public page uses it.",
+             Git ignores such a file until a public page uses it.",
             exposed::listed(kept)
         ));
     }
