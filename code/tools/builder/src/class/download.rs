@@ -44,9 +44,11 @@ pub(super) enum Content {
 }
 
 type Refusal = &'static str;
-const UNREADABLE: Refusal = "damaged, encrypted or unreadable";
-const TOO_LARGE: Refusal = "larger than the limit";
-const TOO_DEEP: Refusal = "too many zip files inside each other";
+const UNREADABLE: Refusal = "damaged, encrypted or unreadable: ask for another copy";
+const TOO_LARGE: Refusal = "larger than the limit of 1 MB for a file of code, or of 500 MB and \
+    100,000 files for a zip file: unpack any zip file, and keep only the code";
+const TOO_DEEP: Refusal =
+    "more than three zip files inside each other: unpack them and grade again";
 const LINK: Refusal = "a symbolic link: replace it by a copy";
 const ARCHIVE: Refusal = "an archive other than zip: unpack it and grade again";
 const OUTSIDE: Refusal = "its path leads out of the zip file";

@@ -1,4 +1,4 @@
-//! The limits of a submission and of its compiler. The manual lists them.
+//! The limits of a submission and of its compiler. The note on a stopped submission names its limit.
 
 use super::{disk, marks};
 use process::Usage;
@@ -45,13 +45,34 @@ impl Limit {
             Limit::Time => {
                 return format!("{} stopped at the time limit: see --timeout", marks::STOPPED);
             }
-            Limit::Memory => "memory",
-            Limit::Disk => "disk space",
-            Limit::Processes => "processes",
-            Limit::Report => "the report's size",
+            Limit::Memory => format!(
+                "memory, which is {} GB for a process, {} GB for all, and {} GB for the compiler",
+                MEMORY_OF_A_PROCESS / GB,
+                memory_of_all_processes() / GB,
+                MEMORY_OF_THE_COMPILER / GB
+            ),
+            Limit::Disk => format!(
+                "disk space, which is {} MB, and {} GB for the compiler",
+                DISK / MB,
+                DISK_OF_THE_COMPILER / GB
+            ),
+            Limit::Processes => format!("processes, which is {}", most_processes()),
+            Limit::Report => format!("the report's size, which is {} MB", REPORT / MB),
         };
-        format!("{} stopped at the limit on {what}", marks::LIMIT)
+        format!("{} stopped at the limit on {what}: grade it by hand", marks::LIMIT)
     }
+}
+
+fn cores() -> usize {
+    available_parallelism().map_or(1, usize::from)
+}
+
+fn most_processes() -> usize {
+    cores() + MORE_PROCESSES
+}
+
+fn memory_of_all_processes() -> u64 {
+    MEMORY_OF_A_PROCESS * (cores() as u64 + 1)
 }
 
 /// Compares what a program uses with its limits.
@@ -99,13 +120,12 @@ impl<'a> Watch<'a> {
         } else if self.measured.elapsed() < INTERVAL {
             return Ok(None);
         }
-        let cores = available_parallelism().map_or(1, usize::from);
         let has_too_much_memory = if self.is_grader {
-            own.values().sum::<u64>() > MEMORY_OF_A_PROCESS * (cores as u64 + 1)
+            own.values().sum::<u64>() > memory_of_all_processes()
         } else {
             usage.memory > MEMORY_OF_THE_COMPILER
         };
-        let limit = if own.len() > cores + MORE_PROCESSES {
+        let limit = if own.len() > most_processes() {
             Some(Limit::Processes)
         } else if has_too_much_memory {
             Some(Limit::Memory)

@@ -3,8 +3,11 @@
 use super::choice::Choice;
 use super::marks::{Grade, UNDECIDED};
 
-const LEFT_OUT: &str = "some code was left out";
-const SMALLER_RUN: &str = "it did not finish a large run, which was played with fewer requests";
+const LEFT_OUT: &str = "some code was left out: check that the right file was graded";
+const SMALLER_RUN: &str = "it did not finish a large run, which was played with fewer requests: \
+    read the code, which may be only slow, or may stall where it would fail";
+const BORROWED: &str = "uses the notebook's own algorithm: read the code";
+const NOT_JUDGED: &str = "some steps are undecided: the report says why";
 const ONE_SLIP: &str = "one slip may have cost several steps: look at the code and the report";
 
 /// A submission with its result so far.
@@ -21,11 +24,10 @@ impl Outcome<'_> {
         let grade = self.grade.as_ref().ok_or("not reached yet")?;
         let passed = grade.passed.ok_or("not graded")?;
         if !self.choice.borrowed.is_empty() {
-            Err("uses the notebook's own algorithm")
+            Err(BORROWED)
         } else if grade.result == UNDECIDED {
-            Err("some steps are undecided")
+            Err(NOT_JUDGED)
         } else if grade.has_smaller_run {
-            // The code may be only slow, or may stall where it would fail.
             Err(SMALLER_RUN)
         } else if grade.result != "passed" && self.choice.leaves_out_code() {
             // The other file may be the one that the student meant.

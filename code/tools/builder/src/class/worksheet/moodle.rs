@@ -8,7 +8,9 @@ use crate::class::platforms::{Platform, Student};
 use anyhow::{Context, Result, bail, ensure};
 
 pub(super) const ADVICE: &str = "In Moodle, choose \"Upload grading worksheet\", with UTF-8 and commas. Moodle skips a row that it considers\n\
-    modified since the download, so check its preview.";
+    modified since the download, so check its preview. In languages other than English, it may misread the dates.\n\
+    Then fill in a fresh worksheet, and upload it with \"Allow updating records that have been modified more\n\
+    recently in Moodle than in the spreadsheet\".";
 /// The header of the status in common languages.
 const STATUS: [&str; 4] = ["Status", "Statut", "Estado", "Stato"];
 const MODIFIED: &str = "Last modified (grade)";
