@@ -6,7 +6,10 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
 mod copy;
+mod manual;
+mod reader;
 mod server;
+mod small;
 mod sources;
 mod tutorial;
 
@@ -17,7 +20,7 @@ use copy::{Copy, TURN, files, target};
 use front::course::LESSONS;
 use notes::page::sources_below;
 use notes::stock::shuffled;
-use tutorial::Reader;
+use reader::Reader;
 
 const FIFO: &str = "code/src/algorithms/link/fifo.rs";
 
@@ -47,7 +50,7 @@ fn annotate(copy: &Copy, seed: u64) {
 
 /// Adds statements to the algorithms of the topics that are `wanted`, and renames private methods, which the zoo's patches may call.
 fn refactor(copy: &Copy, seed: u64, wanted: impl Fn(&str) -> bool) {
-    let project = copy.0.project();
+    let project = copy.project();
     let mut draws = (seed * 100_000..).map(|seed| shuffled(&["yes", ""], 1, seed) == "yes");
     let files = sources_below(&project.code().join("src/algorithms")).unwrap();
     let all: String = files.iter().map(|file| fs::read_to_string(file).unwrap()).collect();
@@ -157,7 +160,7 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
     let (mut reader, mut steps) = (Reader::new(&copy), tutorial::steps());
     let build = steps.pop().unwrap();
     steps.iter().for_each(|step| reader.follow(step));
-    let before = files(copy.0.project());
+    let before = files(copy.project());
     let said = ["test", "bless --own", "exercise 4"].map(|command| copy.book(command, 0)).concat()
         + &reader.publish(&build);
     for check in ["tests of your crate", "tests of your modules"] {
@@ -168,7 +171,7 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
         said.contains("src/mine.md:5: on a published page") && !said.contains("src/mine.md:2"),
         "{said}"
     );
-    assert!(files(copy.0.project()) == before, "a command has rewritten a file of the course");
+    assert!(files(copy.project()) == before, "a command has rewritten a file of the course");
     let lesson = fs::read_to_string(target().join("book/ch02-models/2.4-fifo-links.html")).unwrap();
     assert!(lesson.contains("were recorded before the changes to"));
 
@@ -186,7 +189,7 @@ fn harmless_edits_fail_only_the_house_rules_and_a_broken_guarantee_fails_the_tes
     refactor(&copy, seed, |topic| !TESTED.contains(&topic));
     let said = copy.book("test link", 1);
     assert!(said.contains("FAILED  tests:") && said.contains("reliable_link::delivery"), "{said}");
-    let topics = front::names::topics(copy.0.project()).known.into_iter();
+    let topics = front::names::topics(copy.project()).known.into_iter();
     let targets: String = topics.map(|topic| format!(" --test={topic}")).collect();
     let test = "test --manifest-path code/Cargo.toml";
     copy.type_in(&format!("{test} --no-run --test=designs --test=solved{targets}"), 0);

@@ -22,7 +22,7 @@ use crate::copy::{Copy, TURN};
 
 /// Puts a probe at the start of each function, and one where a recording is compared.
 fn add_probes(copy: &Copy) {
-    let project = copy.0.project();
+    let project = copy.project();
     let zoo = Zoo::read(project).unwrap();
     let patches: Vec<_> = zoo.variants().filter_map(|(name, _)| zoo.patch(name)).collect();
     for file in sources_below(&project.code().join("src/algorithms")).unwrap() {
@@ -126,7 +126,7 @@ fn recordings_in(log: &str) -> Vec<(&str, Files)> {
 
 /// Returns the words of each `{{#run}}` of the notebook.
 fn runs(copy: &Copy) -> Vec<Vec<String>> {
-    let directives = Page::all(copy.0.project())
+    let directives = Page::all(copy.project())
         .unwrap()
         .into_iter()
         .flat_map(|it| it.document().directives("run"));
@@ -137,7 +137,7 @@ fn runs(copy: &Copy) -> Vec<Vec<String>> {
 #[ignore = "slow"]
 fn no_recording_runs_a_file_that_the_map_does_not_give_it() {
     let (_turn, copy) = (TURN.lock(), Copy::new());
-    let (project, runs) = (copy.0.project(), runs(&copy));
+    let (project, runs) = (copy.project(), runs(&copy));
     add_probes(&copy);
     let targets = front::names::topics(project)
         .known
