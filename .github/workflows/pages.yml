@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: rustup toolchain install stable --profile minimal
       - run: rustup default stable
       - run: cargo book test
@@ -36,14 +36,14 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # A card of the Anki deck has the date of its last commit. Old files are fetched only if they are needed.
           fetch-depth: 0
           filter: blob:none
       - run: rustup toolchain install stable --profile minimal
       - run: rustup default stable
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.cargo/registry
           key: ${{ runner.os }}-${{ hashFiles('code/Cargo.lock') }}
