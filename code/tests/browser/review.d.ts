@@ -20,7 +20,6 @@ interface Known {
     last_review?: string;
     stability: number;
     difficulty: number;
-    elapsed_days: number;
     scheduled_days: number;
     learning_steps: number;
     reps: number;

@@ -53,7 +53,7 @@ function reviewRead(text) {
         ["settings", "a text", isText],
         ["challenges", "a list of names", (it) => Array.isArray(it) && it.every(isText)],
         ["cards", "the state of a question", (it) => isDate(it?.due) && isTime(it.first) && (it.last_review === undefined || isDate(it.last_review))
-            && ["stability", "difficulty", "scheduled_days", "elapsed_days", "learning_steps", "reps", "lapses", "state"].every((name) => Number.isFinite(it[name]) && it[name] >= 0)],
+            && ["stability", "difficulty", "scheduled_days", "learning_steps", "reps", "lapses", "state"].every((name) => Number.isFinite(it[name]) && it[name] >= 0)],
     ];
     for (const [part, wanted, is] of parts) {
         const found = file[part];

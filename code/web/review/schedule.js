@@ -18,6 +18,8 @@ const REVIEW_GRADES = [[1, "Forgotten"], [2, "Hard"], [3, "Good"], [4, "Easy"]];
 class ReviewSchedule {
     constructor() {
         // A forgotten card comes again once on the same day, and a remembered one after some days.
+        // ts-fsrs deprecates `fsrs`, but its `DefaultScheduler` would move some dates of stored cards
+        // even with the same model, FSRS-6. FSRS-7 needs all past answers, which are not stored.
         this.fsrs = FSRS.fsrs({ learning_steps: ["10m"], relearning_steps: ["10m"] });
         /** Today's limit on new questions, which the reader can lift. */
         this.limit = REVIEW_NEW;

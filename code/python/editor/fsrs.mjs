@@ -1,0 +1,2 @@
+// The parts of ts-fsrs that the review uses.
+export { createEmptyCard, fsrs } from "ts-fsrs";
