@@ -18,7 +18,6 @@ pub enum Event<N: Layer> {
     Recover(N::Stable),
 }
 
-// ANCHOR: step
 /// Runs the handler for `event` at `node` and adds the effects that it asks for to `effects`, in
 /// order.
 ///
@@ -49,7 +48,6 @@ pub fn step<N: Layer>(
         env.steps = gather_stores(effects, late);
     }
 }
-// ANCHOR_END: step
 
 /// Combines all stores of an event into one step of stable storage, at the position of the first
 /// store. A real process that writes everything before it sends anything behaves like this, and so

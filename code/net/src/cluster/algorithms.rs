@@ -41,7 +41,6 @@ pub struct Algorithm {
     pub(crate) packet_as_text: fn(&[u8]) -> Result<String, String>,
 }
 
-// ANCHOR: algorithms
 /// Returns all algorithms. Each line has the name, the description and a function that builds
 /// a node, given the number of nodes.
 pub fn algorithms() -> Vec<Algorithm> {
@@ -78,7 +77,6 @@ fn raft_options<M>() -> raft::Options<Option<M>> {
     // earlier terms.
     raft::Options { no_op: Some(None), ..raft::Options::all() }
 }
-// ANCHOR_END: algorithms
 
 /// Describes an algorithm whose clients ask for operations on an object: a map, or any other state machine.
 pub fn operations<

@@ -48,7 +48,6 @@ use sets::Set;
 /// Standard input of the program.
 type Input = Box<dyn Read + Send>;
 
-// ANCHOR: workloads
 /// Names of the workloads, and their implementations.
 pub const WORKLOADS: [(&str, &str); 9] = [
     ("echo", "sends each request back"),
@@ -97,7 +96,6 @@ pub fn serve(workload: &str, input: Input, output: &mut dyn Write) -> Result<(),
         }
     }
 }
-// ANCHOR_END: workloads
 
 /// Builds Raft, whose new leaders first broadcast this message.
 fn on_raft<M: contract::layer::Value>(nodes: u32, first: M) -> Raft<M> {

@@ -50,7 +50,6 @@ impl<O: Object> Layer for ReplicatedObject<O> {
     type Stable = O;
     const MODEL: Model = Model::any_links(Nodes::CrashRecovery, Timing::Asynchronous);
 
-    // ANCHOR: handlers
     /// A client asks for an operation, which is carried out at its place in the total order.
     fn on_request(&mut self, Invoke { op, call }: Invoke<O::Change>, ctx: &mut Context<Self>) {
         ctx.broadcast(Some((op, call)));
@@ -74,5 +73,4 @@ impl<O: Object> Layer for ReplicatedObject<O> {
     fn on_recovery(_: Self, object: O, _: &mut Context<Self>) -> Self {
         ReplicatedObject { object }
     }
-    // ANCHOR_END: handlers
 }

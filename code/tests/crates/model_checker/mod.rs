@@ -131,6 +131,20 @@ fn fifo_link_keeps_every_guarantee_over_a_network_that_loses_duplicates_and_reor
 }
 
 #[test]
+fn the_example_on_the_page_prints_its_report() {
+    // ANCHOR: example
+    let node = Fifo::new(2).over(Retransmit::new(2));
+    let report = Explored::new(vec![node; 2])
+        .asking(A, SendTo { to: B, msg: 'x' })
+        .asking(A, SendTo { to: B, msg: 'y' })
+        .always("order", |_, now| fifo_link::order(&now.seen).is_ok())
+        .sometimes("both arrive", |_, now| now.seen.delivered(B).len() == 2)
+        .search();
+    // ANCHOR_END: example
+    assert_eq!(report.to_string(), "holds in all 28 states");
+}
+
+#[test]
 fn fifo_link_keeps_its_guarantees_when_nodes_stop() {
     let mut system =
         with_fifo_guarantees(sending(fifo(2), A, B, "xy")).crashing(A, 1).crashing(B, 1);
