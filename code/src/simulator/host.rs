@@ -5,12 +5,14 @@ use crate::agenda::Agenda;
 use crate::clock::LocalClock;
 use crate::pending::{CrashPoint, Pending};
 use crate::random::number_of;
-use contract::facts::Fact;
+use contract::facts::{Fact, FactValue};
 use contract::node::{NodeId, Time};
 use std::collections::BTreeSet;
 
 /// The number of timers that are found faster by a scan than by their numbers.
 const FEW: usize = 32;
+/// The number of texts in the facts of a node that are made faster than a copy of its state.
+const FEW_TEXTS: usize = 8;
 
 /// One node of a world.
 #[derive(Clone, Debug)]
@@ -33,7 +35,7 @@ pub(crate) struct Host<N: Node> {
     /// Whether the node is Byzantine.
     pub(crate) traitor: bool,
     facts: Vec<Fact>,
-    /// The state that has these facts, if there are any.
+    /// The state that has these facts, if they are long.
     state_of_facts: Option<N>,
     /// Oldest first. A long run can have thousands.
     timers: Vec<Timer<N>>,
@@ -111,15 +113,16 @@ impl<N: Node> Host<N> {
 
     /// Returns the facts about the node if they have changed since the last call.
     ///
-    /// Facts are texts, which take long to make. So they are made only if the state has changed.
+    /// Facts are texts, which take long to make. So long ones are made only if the state has changed.
     pub(crate) fn new_facts(&mut self) -> Option<Vec<Fact>> {
         let state = self.state.as_ref()?;
         if self.state_of_facts.as_ref() == Some(state) {
             return None;
         }
         let facts = state.facts();
-        // Most nodes report nothing, which takes less time than a copy of their state.
-        self.state_of_facts = if facts.is_empty() { None } else { Some(state.clone()) };
+        // A few short facts take less time than a copy of the state, which may grow with the run.
+        let is_long = facts.iter().map(texts_in).sum::<usize>() > FEW_TEXTS;
+        self.state_of_facts = is_long.then(|| state.clone());
         if facts == self.facts {
             return None;
         }
@@ -148,6 +151,17 @@ impl<N: Node> Host<N> {
             agenda.enter(due, pending);
         }
         true
+    }
+}
+
+/// Returns the number of texts in a fact. A long text counts as several.
+fn texts_in(fact: &Fact) -> usize {
+    /// The length of a word or a name.
+    const SHORT: usize = 16;
+    match &fact.value {
+        FactValue::Number(_) => 0,
+        FactValue::Text(text) => text.len().div_ceil(SHORT),
+        FactValue::List(texts) => texts.len(),
     }
 }
 

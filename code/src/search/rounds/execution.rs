@@ -57,6 +57,8 @@ pub(super) struct Execution {
     pub(super) log: Vec<Due>,
     /// A fingerprint of the requests, indications, facts and crashes so far, without their times.
     pub(super) behaviour: u64,
+    /// The fingerprint of each node's state, if it is known.
+    states: Vec<Option<u64>>,
     faults: u32,
     /// Whether a node has panicked, or its layers loop. No event happens after that.
     pub(super) has_failed: bool,
@@ -66,9 +68,16 @@ impl Execution {
     /// Takes over a world whose nodes have just started, and in which no fault is planned.
     pub(super) fn new(world: World<Erased>) -> Self {
         let inboxes = vec![Inbox::default(); world.nodes().count()];
-        let (packets, log) = (Vec::new(), Vec::new());
-        let mut execution =
-            Execution { world, packets, inboxes, log, behaviour: 0, faults: 0, has_failed: false };
+        let mut execution = Execution {
+            world,
+            packets: Vec::new(),
+            log: Vec::new(),
+            behaviour: 0,
+            states: vec![None; inboxes.len()],
+            inboxes,
+            faults: 0,
+            has_failed: false,
+        };
         execution.hold_agenda();
         execution
     }
@@ -124,8 +133,7 @@ impl Execution {
         self.log.push((at, event.clone()));
         before(self);
         let node = event.node();
-        let state = |world: &World<Erased>| node.map(|node| content(&world.node(node)));
-        let (old, first) = (state(&self.world), self.records().len());
+        let (old, first) = (node.map(|node| self.state_of(node)), self.records().len());
         let played = catch_unwind(AssertUnwindSafe(|| self.world.happen(at, event)));
         if !matches!(played, Ok(Ok(()))) {
             self.has_failed = true;
@@ -133,7 +141,17 @@ impl Execution {
         }
         self.hold_agenda();
         self.behaviour = self.records()[first..].iter().fold(self.behaviour, with_behaviour);
-        Outcome { is_change: state(&self.world) != old, ..outcome(&self.records()[first..]) }
+        match node {
+            Some(node) => self.states[node.0 as usize] = None,
+            None => self.states.fill(None),
+        }
+        let is_change = node.map(|node| self.state_of(node)) != old;
+        Outcome { is_change, ..outcome(&self.records()[first..]) }
+    }
+
+    /// Returns the fingerprint of a node's state.
+    fn state_of(&mut self, node: NodeId) -> u64 {
+        *self.states[node.0 as usize].get_or_insert_with(|| content(&self.world.node(node)))
     }
 
     /// Takes all that the simulator has scheduled out of its hands.
