@@ -204,7 +204,7 @@ impl RollCall {
         }
         if !is_stranger {
             Err(format!(
-                "{by} knew another store of {me}. Unless {by} is of another cluster, the folder of {me} was lost or replaced. If the new folder has already served clients while {by} was away, the replicas may disagree: stop all nodes, because only a new cluster is safe. The following holds only if it has served none. {advice}"
+                "{by} knew another store of {me}. Unless {by} is of another cluster, the folder of {me} was lost or replaced. If you have emptied the folders for a new cluster, empty that of {by} too. If the new folder has already served clients while {by} was away, the replicas may disagree: stop all nodes, because only a new cluster is safe. The following holds only if it has served none. {advice}"
             ))
         } else if 2 * self.strangers.len() > self.others.0.len() {
             Err(format!("the store belongs to another cluster than those of most nodes. {advice}"))

@@ -11,11 +11,11 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: rustup toolchain install stable --profile minimal
       - run: rustup default stable
       # Without a cache, Cargo would download the notebook's whole history for every push.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: downloads
         with:
           path: |
@@ -25,7 +25,7 @@ jobs:
           restore-keys: downloads-
       - run: cargo fetch
       # A step of its own, because plain actions/cache saves nothing if the grading fails.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: steps.downloads.outputs.cache-hit != 'true'
         with:
           path: |

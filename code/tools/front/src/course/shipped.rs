@@ -96,6 +96,7 @@ const OTHERS: &[&str] = &[
     "manual/hiding.md",
     "manual/importing.md",
     "manual/pages.md",
+    "manual/privacy.md",
     "manual/publishing.md",
     "manual/questions.md",
     "manual/showing.md",

@@ -60,7 +60,7 @@ pub fn contents(project: &Project) -> Result<Vec<Item>, String> {
     let absent = absent_among(project, &items);
     let (private, held_back) =
         project.added().iter().partition::<Vec<_>, _>(|page| page.starts_with(PRIVATE_FOLDER));
-    for (part, pages) in [("Private", private), ("Held back", held_back)] {
+    for (part, pages) in [("Private", private), ("Private imports", held_back)] {
         items.extend((!pages.is_empty()).then(|| Item::Part(part.into())));
         for page in pages {
             let in_its_folder = page.split_once('/').map_or(&**page, |(_, rest)| rest);
