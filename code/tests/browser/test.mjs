@@ -109,7 +109,7 @@ function onSite(group) {
  */
 const current = new AsyncLocalStorage();
 
-/** Lets a served page ask for its version only once. It asks seven times a second, which costs more than many a test. */
+/** Lets a served page ask for its version only once. Its next request would stay open, and the network would never be idle. */
 function askForVersionOnce() {
     const send = fetch;
     let asked = 0;

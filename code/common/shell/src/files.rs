@@ -1,5 +1,6 @@
 //! The source files in a folder, with what shows that they have changed.
 
+use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -19,10 +20,13 @@ pub fn list_files(path: &Path, files: &mut Vec<File>) {
         return;
     }
     for entry in fs::read_dir(path).into_iter().flatten().flatten() {
-        let name = entry.file_name();
-        let is_made = MADE.iter().any(|made| name == *made);
-        if !is_made && !name.to_string_lossy().starts_with('.') {
+        if is_listed(&entry.file_name()) {
             list_files(&entry.path(), files);
         }
     }
+}
+
+/// Returns whether [`list_files`] looks at a file or folder with this name.
+pub fn is_listed(name: &OsStr) -> bool {
+    !MADE.iter().any(|made| name == *made) && !name.to_string_lossy().starts_with('.')
 }

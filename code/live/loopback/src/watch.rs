@@ -67,6 +67,11 @@ impl Snapshot {
         pages.any(|(path, date, _)| path.metadata().is_ok_and(|now| now.modified().ok() != *date))
     }
 
+    /// Returns the files and folders that it was made of.
+    pub fn roots(&self) -> &[PathBuf] {
+        &self.roots
+    }
+
     /// Returns the paths of all files.
     pub fn paths(&self) -> impl Iterator<Item = &Path> {
         self.files.iter().map(|(path, ..)| path.as_path())

@@ -711,3 +711,16 @@ fn an_open_page_learns_that_it_has_changed() {
     site.notebook.show(book, true);
     assert_ne!(version("/"), edited, "a style may have changed");
 }
+
+#[test]
+fn a_page_that_has_the_current_version_waits_for_the_next() {
+    let site = Site::start(patient());
+    let seen = site.get("/notebook-version/").body;
+    std::thread::scope(|scope| {
+        let waiting = scope.spawn(|| site.get(&format!("/notebook-version/?{seen}")).body);
+        // A server that does not wait would have answered by now.
+        std::thread::sleep(std::time::Duration::from_millis(200));
+        site.notebook.show(site.folder.0.path().join("book"), true);
+        assert_ne!(waiting.join().unwrap(), seen);
+    });
+}

@@ -4,6 +4,7 @@
 //! [`loopback::Guard`] rejects every page but its own. A program runs in a process of its own (`sandbox.rs`) with limits
 //! on time, memory and output, and leaves no child behind.
 
+mod changes;
 mod downloads;
 mod evaluate;
 mod files;

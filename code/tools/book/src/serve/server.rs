@@ -6,7 +6,8 @@ use std::io;
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Condvar, Mutex, PoisonError, RwLock};
+use std::time::Duration;
 
 use anyhow::{Error, Result};
 use loopback::{Answer, Guard, Refusal, answer, json_of, random_hex, refuse, secure, set, text};
@@ -20,6 +21,9 @@ use super::labs::{CompileRun, Labs};
 use super::library::CompileCrates;
 use super::runs::Runs;
 use super::{files, page, python};
+
+/// The time after which an open page is told that it has not changed. Its thread may belong to a page that is gone.
+const LONGEST_WAIT: Duration = Duration::from_secs(60);
 
 /// Configuration of a server.
 #[derive(Clone)]
@@ -57,6 +61,9 @@ pub struct Notebook {
     start: String,
     /// The number of changes to files that every page uses.
     changes: AtomicU64,
+    /// The number of times that pages have been replaced, and the signal for those that wait for the next.
+    replacements: Mutex<u64>,
+    replaced: Condvar,
 }
 
 /// Listens on the notebook's port and answers requests, each connection on a thread of its own.
@@ -81,6 +88,8 @@ impl Notebook {
             pages: RwLock::default(),
             start: random_hex().map_err(Error::msg)?,
             changes: AtomicU64::new(0),
+            replacements: Mutex::new(0),
+            replaced: Condvar::new(),
         })
     }
 
@@ -96,6 +105,13 @@ impl Notebook {
         *has_downloads = false;
         *self.pages.write().unwrap_or_else(PoisonError::into_inner) = Some(pages);
         self.changes.fetch_add(concerns_all.into(), Ordering::SeqCst);
+        self.wake_pages();
+    }
+
+    /// Lets the open pages look at their versions again.
+    pub(super) fn wake_pages(&self) {
+        *self.replacements.lock().unwrap_or_else(PoisonError::into_inner) += 1;
+        self.replaced.notify_all();
     }
 
     /// Compiles the crate that snippets use, in the background.
@@ -129,7 +145,7 @@ impl Notebook {
             }
             _ if !is_reading => Err(Refusal { status: 405, reason: "use GET" }),
             path => Ok(match path.strip_prefix("/notebook-version") {
-                Some(page) => text(200, self.version_of(page)),
+                Some(page) => text(200, self.version_after(page, request.uri().query())),
                 None => python::pyodide_file(path).unwrap_or_else(|| self.file(path)),
             }),
         }
@@ -218,9 +234,18 @@ impl Notebook {
         Some((status, file, content))
     }
 
-    /// Returns the version of the page that this path leads to now.
-    fn version_of(&self, path: &str) -> String {
-        self.read(path).map_or_default(|(.., content)| self.version(&content))
+    /// Returns the version of the page that this path leads to. If the asker has `seen` that version,
+    /// it first waits for new pages, so that an open page need not keep asking.
+    fn version_after(&self, path: &str, seen: Option<&str>) -> String {
+        let current = || self.read(path).map_or_default(|(.., content)| self.version(&content));
+        let replacements = || self.replacements.lock().unwrap_or_else(PoisonError::into_inner);
+        let before = *replacements();
+        let version = current();
+        if seen != Some(&version) {
+            return version;
+        }
+        drop(self.replaced.wait_timeout_while(replacements(), LONGEST_WAIT, |now| *now == before));
+        current()
     }
 
     /// Returns a version that changes with the page, with the files that all pages use, and with every start, so that

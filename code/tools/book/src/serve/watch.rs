@@ -7,6 +7,7 @@ use std::time::Instant;
 
 use loopback::Snapshot;
 
+use super::changes::Changes;
 use super::pages::Builder;
 use super::server::Notebook;
 
@@ -21,9 +22,10 @@ pub(super) fn rebuild_on_change(
     // Whether files that every page uses have changed since the last complete build.
     let mut concerns_all = false;
     let mut is_complete = true;
+    let mut changes = Changes::new();
     loop {
         let seen = if is_complete {
-            built.after_change()
+            changes.after(&built)
         } else {
             // The editor may not have saved all files yet.
             std::thread::sleep(Snapshot::GLANCE);
@@ -39,6 +41,7 @@ pub(super) fn rebuild_on_change(
                 Some(pages) => show_first(root, builder, &pages),
                 None => concerns_all = true,
             }
+            notebook.wake_pages();
             built = seen;
         }
         is_complete = match builder.build(&has_changed_since(&built)) {
