@@ -354,7 +354,7 @@ export async function testPython(tools) {
         assert.match(await grade(page), /no Pyodide.*Press Download/);
         const folder = mkdtempSync(join(tmpdir(), "python-"));
         execFileSync("python3", ["-m", "zipfile", "-e", await downloaded(page, "Download"), folder]);
-        execFileSync(await program("builder"), ["new", "fifo-link", join(folder, "new"), "--python"], { cwd: tools.root, stdio: "pipe" });
+        execFileSync(await program("scaffold"), ["new", "fifo-link", join(folder, "new"), "--python"], { cwd: tools.root, stdio: "pipe" });
         writeFileSync(join(folder, "new/main.py"), FIFO);
         execFileSync("diff", ["-r", "new", "my-fifo-link"], { cwd: folder });
         execFileSync("python3", ["my-fifo-link/main.py", "--help"], { cwd: folder });

@@ -1,11 +1,12 @@
 //! `cargo book grade`: grades a project, or a class.
 
-use crate::folders::absolute;
 use crate::python::Python;
-use crate::{class, moved, projects};
+use crate::{class, moved};
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::{File, Project, list_files};
 use lexopt::{Arg, Parser, ValueExt};
+use scaffold::folders::absolute;
+use scaffold::projects;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command};

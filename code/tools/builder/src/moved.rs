@@ -1,9 +1,9 @@
 //! Projects whose notebook has moved to another folder.
 
-use crate::folders::absolute;
-use crate::new::log;
 use anyhow::{Context, Result};
 use front::project::Project;
+use scaffold::folders::absolute;
+use scaffold::new::log;
 use std::fs;
 use std::path::Path;
 use toml_edit::visit_mut::{self, VisitMut};

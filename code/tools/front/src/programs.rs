@@ -11,7 +11,7 @@ use crate::project::Project;
 const NOT_JUDGED: i32 = 3;
 
 /// Returns the arguments of `cargo build` for the program of a command.
-fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static str] {
+pub fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static str] {
     match command {
         // A cluster that is used by hand is not optimised, because compiling takes longer than
         // anything else. Measurements and load tests need optimised code.
@@ -38,7 +38,9 @@ fn arguments_for(command: &str, arguments: &[OsString]) -> &'static [&'static st
             "sweep",
         ],
         "lab" => &["--profile", "quick", "-p", "lab", "--bin", "show-lab"],
-        _ => &["-p", "builder"],
+        // Both packages are selected, so that the crates that they share are compiled once.
+        "new" => &["-p", "builder", "-p", "scaffold", "--bin", "scaffold"],
+        _ => &["-p", "builder", "-p", "scaffold", "--bin", "builder"],
     }
 }
 

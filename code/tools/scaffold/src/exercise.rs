@@ -15,7 +15,7 @@ use toml_edit::{DocumentMut, InlineTable, Item};
 type Files = Vec<(String, String)>;
 
 /// Copies the exercise with this number into the folder that the arguments name.
-pub(crate) fn run(number: u32, mut arguments: Parser) -> Result<()> {
+pub fn run(number: u32, mut arguments: Parser) -> Result<()> {
     let (mut folder, mut git) = (None, None);
     while let Some(argument) = arguments.next()? {
         match argument {

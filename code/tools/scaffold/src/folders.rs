@@ -5,7 +5,7 @@ use front::project::clean;
 use std::path::{Path, PathBuf};
 
 /// Returns a folder as one word for a shell or PowerShell, in quotes if necessary.
-pub(crate) fn quoted(folder: &Path) -> String {
+pub fn quoted(folder: &Path) -> String {
     let text = folder.display().to_string();
     let is_plain = |c: char| c.is_alphanumeric() || "/\\:._-+@%,".contains(c);
     if text.chars().all(is_plain) {
@@ -18,7 +18,7 @@ pub(crate) fn quoted(folder: &Path) -> String {
 }
 
 /// Returns the absolute path of a folder, without `.` and `..`.
-pub(crate) fn absolute(folder: &Path) -> Result<PathBuf> {
+pub fn absolute(folder: &Path) -> Result<PathBuf> {
     let here = std::env::current_dir().context("cannot find the current folder")?;
     Ok(clean(&here.join(folder)))
 }

@@ -1,6 +1,6 @@
 //! `cargo book new`: creates a project from a template.
 
-pub(crate) mod log;
+pub mod log;
 
 use crate::folders::{absolute, quoted};
 use crate::reference::{Library, reference};
@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use templates::{Source, Template, Texts};
 
 /// Creates a new project, or lists the templates if no name is given.
-pub(crate) fn run(mut arguments: Parser) -> Result<()> {
+pub fn run(mut arguments: Parser) -> Result<()> {
     let (mut values, mut git, mut is_python) = (Vec::new(), None, false);
     while let Some(argument) = arguments.next()? {
         match argument {
@@ -39,7 +39,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
             "a project for Python has its own copy of the grader: leave out --git"
         );
         starters::write(&project.code(), template.name, &folder)?;
-        log::add(&project, &folder, template.title)?;
+        log::add(&project, &folder, template.title, log::IN_PYTHON)?;
         println!("{} is yours to write: main.py in {}.\n", template.title, folder.display());
         println!("  cd {}\n  python3 -m pip install wasmtime\n  python3 main.py", quoted(&folder));
         return Ok(());
@@ -47,7 +47,7 @@ pub(crate) fn run(mut arguments: Parser) -> Result<()> {
     write(&project, template, &folder, git)?;
     // Before the first line, because the program ends if its output is closed.
     projects::remember(&project, &folder);
-    log::add(&project, &folder, template.title)?;
+    log::add(&project, &folder, template.title, log::IN_RUST)?;
     println!("{} is yours to write: src/lib.rs in {}.\n", template.title, folder.display());
     println!("  cd {}\n  cargo test", quoted(&folder));
     println!("\nThe first time, that compiles the simulator and the grader, too.");
@@ -62,7 +62,7 @@ pub(crate) fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
     let is_allowed = log::contains(project, &folder) || folder.starts_with(project.target());
     if folder.starts_with(project.root()) && !is_allowed {
         bail!(
-            "{name} is inside the notebook, but not among its pages: choose a folder such as src/log/my-raft or ../my-raft"
+            "{name} is inside the notebook, but not among its pages: choose a folder such as src/answers/my-raft or ../my-raft"
         );
     }
     match fs::read_dir(&folder).map(Iterator::count) {
@@ -75,7 +75,7 @@ pub(crate) fn free_folder(project: &Project, folder: &Path) -> Result<PathBuf> {
 }
 
 /// Writes a project in Rust into the folder.
-pub(crate) fn write(
+pub fn write(
     project: &Project,
     template: &Template,
     folder: &Path,
@@ -104,7 +104,7 @@ pub(crate) fn write(
 }
 
 /// Returns the files of a new project, each with its path and text, from the notebook's folder `code`.
-pub(crate) fn files_of(
+fn files_of(
     template: &Template,
     code: &Path,
     library: &Library,

@@ -31,7 +31,7 @@ fn read(folder: &Path) -> Option<OwnProject> {
 }
 
 /// Adds a project at the end of the list. Ignores errors in writing the file.
-pub(crate) fn remember(project: &Project, folder: &Path) {
+pub fn remember(project: &Project, folder: &Path) {
     let mut folders: Vec<_> = all(project).into_iter().map(|it| it.folder).collect();
     folders.retain(|known| known != folder);
     folders.push(folder.to_path_buf());

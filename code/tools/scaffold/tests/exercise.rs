@@ -7,8 +7,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 fn new(number: u32, folder: &Path) -> Output {
-    let mut builder = Command::new(shell::program!("builder"));
-    builder.arg("new").arg(number.to_string()).arg(folder).output().unwrap()
+    let mut scaffold = Command::new(shell::program!("scaffold"));
+    scaffold.arg("new").arg(number.to_string()).arg(folder).output().unwrap()
 }
 
 /// Starts Cargo in a project. All share one target folder, so that the library is compiled once for

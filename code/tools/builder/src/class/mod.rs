@@ -36,7 +36,6 @@ mod tests;
 mod worked;
 mod worksheet;
 
-use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
 use confinement::Confinement;
 pub(crate) use confinement::launch;
@@ -45,6 +44,7 @@ use graders::Graders;
 use grading::Grading;
 use handouts::{Handouts, usual_template};
 use output::Output;
+use scaffold::folders::absolute;
 use settings::Settings;
 use source::Language;
 use std::num::NonZeroU32;

@@ -2,8 +2,8 @@
 
 use super::fingerprint::fingerprint;
 use super::marks;
-use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
+use scaffold::folders::absolute;
 use std::fs::{self, File, TryLockError};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};

@@ -32,7 +32,7 @@ impl Build {
         if folder.join("src").exists() {
             fs::remove_dir_all(folder.join("src"))?;
         }
-        crate::new::write(project, template, &folder, None)?;
+        scaffold::new::write(project, template, &folder, None)?;
         add_programs(template, &folder)?;
         let build = |name| shell::build(&mut cargo_build(&folder, name)).map_err(Error::msg);
         let judge = folder.with_file_name("judge").with_extension(env::consts::EXE_EXTENSION);

@@ -6,12 +6,12 @@ mod manifest;
 mod pin;
 mod repository;
 
-use crate::folders::{absolute, quoted};
 use anyhow::{Context, Error, Result, bail, ensure};
 use front::project::Project;
 use lexopt::{Arg, Parser, ValueExt};
 use manifest::Manifest;
 use pin::{Pin, Wanted};
+use scaffold::folders::{absolute, quoted};
 use std::path::{Path, PathBuf};
 
 /// Pins the notebook in a project, and puts the project into a repository with a workflow.

@@ -1,8 +1,8 @@
 //! Chooses the repository and the commit from which a project gets the notebook.
 
 use super::git;
-use crate::folders::absolute;
 use anyhow::{Context, Result, ensure};
+use scaffold::folders::absolute;
 use std::fmt;
 use std::path::Path;
 

@@ -86,7 +86,7 @@ fn program_of(command: &str) -> PathBuf {
         "import" => tool_arguments("book"),
         "exercise" | "private" => tool_arguments("pages"),
         "build" => tool_arguments("paper"),
-        "new" | "grade" => vec!["-p", "builder"],
+        "new" | "grade" => front::programs::arguments_for(command, &[]).to_vec(),
         _ => panic!("a small notebook has no `cargo book {command}`"),
     };
     compile(&Project::find().unwrap(), &arguments, &[]).unwrap()

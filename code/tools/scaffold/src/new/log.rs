@@ -5,30 +5,42 @@ use front::course::{OWN_PAGES_END, is_of_the_course, item_in};
 use front::project::Project;
 use std::path::Path;
 
+/// The file that a builder fills in, in a project in Python.
+pub(crate) const IN_PYTHON: &str = "main.py";
+/// The same in a project in Rust.
+pub(crate) const IN_RUST: &str = "src/lib.rs";
+
 /// Returns whether a folder, whose path is absolute, is in the log.
-pub(crate) fn contains(project: &Project, folder: &Path) -> bool {
+pub fn contains(project: &Project, folder: &Path) -> bool {
     folder.parent().is_some_and(|parent| parent.starts_with(project.src()))
 }
 
 /// Returns the path by which a project names the notebook's folder `code`. In the log it is relative, so that it holds in a clone.
-pub(crate) fn path_to_code(project: &Project, folder: &Path) -> String {
+pub fn path_to_code(project: &Project, folder: &Path) -> String {
     match folder.strip_prefix(project.root()) {
         Ok(below) if contains(project, folder) => "../".repeat(below.iter().count()) + "code",
         _ => project.code().display().to_string(),
     }
 }
 
-/// Puts the grade into a new project's README, and lists that page under this title, if the project is in the log.
-pub(crate) fn add(project: &Project, folder: &Path, title: &str) -> Result<()> {
+/// Puts the grade and the file `code` at the top of a new project's README, and lists that page
+/// under this title, if the project is in the log.
+pub(crate) fn add(project: &Project, folder: &Path, title: &str, code: &str) -> Result<()> {
     if !contains(project, folder) {
         return Ok(());
     }
     let readme = folder.join("README.md");
     let page = project.name_of(&readme);
-    rewrite(&readme, |text| text.replacen("\n\n", "\n\n{{#run .}}\n\n", 1))?;
+    let language = if code == IN_PYTHON { "python" } else { "rust,ignore" };
+    // The code may have fences of three backticks.
+    let listing = format!("````{language}\n{{{{#include {code}}}}}\n````");
+    let top = format!("\n\n{{{{#run .}}}}\n\n## My code\n\n{listing}\n\n## The task\n\n");
+    rewrite(&readme, |text| text.replacen("\n\n", &top, 1))?;
     let below_src = page.strip_prefix("src/").unwrap_or(&page);
     rewrite(&project.src().join("SUMMARY.md"), |text| with_page(text, title, below_src))?;
-    println!("The page {page} shows the project's grade, and is now listed in src/SUMMARY.md.");
+    println!(
+        "The page {page} shows the project's grade and your code, and is now listed in src/SUMMARY.md."
+    );
     Ok(())
 }
 
@@ -98,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn a_project_s_readme_becomes_a_listed_page_with_its_grade() {
+    fn a_project_s_readme_becomes_a_listed_page_with_its_grade_and_its_code() {
         let root = tempfile::tempdir().unwrap();
         let project = Project::at(root.path());
         let (folder, summary) = (project.src().join("my raft"), project.src().join("SUMMARY.md"));
@@ -106,12 +118,14 @@ mod tests {
         fs::write(&summary, format!("- [A](a.md)\r\n\r\n{OWN_PAGES_END}\r\n")).unwrap();
         for _ in 0..2 {
             fs::write(folder.join("README.md"), "# Raft\n\nTask\n\nMore\n").unwrap();
-            add(&project, &folder, "Raft").unwrap();
+            add(&project, &folder, "Raft", IN_RUST).unwrap();
         }
         let listed =
             format!("- [A](a.md)\r\n\r\n- [Raft](<my raft/README.md>)\r\n\r\n{OWN_PAGES_END}\r\n");
         assert_eq!(fs::read_to_string(summary).unwrap(), listed);
         let page = fs::read_to_string(folder.join("README.md")).unwrap();
-        assert_eq!(page, "# Raft\n\n{{#run .}}\n\nTask\n\nMore\n");
+        let code = "## My code\n\n````rust,ignore\n{{#include src/lib.rs}}\n````";
+        let task = "## The task\n\nTask\n\nMore\n";
+        assert_eq!(page, ["# Raft", "{{#run .}}", code, task].join("\n\n"));
     }
 }
