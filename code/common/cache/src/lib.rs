@@ -9,7 +9,7 @@ mod kept;
 
 use std::cmp::Reverse;
 use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher as _};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
 pub use contents::{Contents, hash_of_file};
@@ -17,8 +17,13 @@ pub use kept::Kept;
 
 /// Returns a hash that is valid only on this machine, because another compiler may choose another one.
 pub fn hash(value: &(impl Hash + ?Sized)) -> String {
+    hash_of(&|mut hasher| value.hash(&mut hasher))
+}
+
+/// This is not generic, so that the hasher is optimised with this crate, unlike the callers.
+fn hash_of(write: &dyn Fn(&mut dyn Hasher)) -> String {
     let mut hasher = DefaultHasher::new();
-    value.hash(&mut hasher);
+    write(&mut hasher);
     format!("{:016x}", hasher.finish())
 }
 

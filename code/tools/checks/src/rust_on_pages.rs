@@ -65,7 +65,9 @@ impl Tester<'_> {
         // them for a release.
         let recorded = Recorded::Counts;
         outcome.add(editable::test(self.project, &whole, self.crates, self.passes, recorded)?);
-        outcome.add(runs::check(self.project, pages, &Suites::of(self.project)?, self.passes));
+        for of_page in runs::check(self.project, pages, &Suites::of(self.project)?, self.passes) {
+            outcome.add(of_page);
+        }
         Ok(if_any(outcome))
     }
 

@@ -79,6 +79,38 @@ fn each_crate_of_the_first_page_has_been_decided_on() {
 }
 
 #[test]
+fn book_toml_starts_the_tools_preprocessor() {
+    let project = Project::find().unwrap();
+    let book: toml::Table =
+        shell::read_text(project.root().join("book.toml")).unwrap().parse().unwrap();
+    let crates_of = |arguments: &[&str]| -> BTreeSet<_> {
+        let said =
+            shell::output_of(project.cargo("build").args(arguments).arg("--message-format=json"));
+        let described =
+            |artifact: &Value| format!("{} {}", artifact["package_id"], artifact["features"]);
+        artifacts(&said.unwrap()).iter().map(described).collect()
+    };
+    for (name, table) in book["preprocessor"].as_table().unwrap() {
+        let command = table["command"].as_str().unwrap();
+        assert!(
+            command.starts_with("cargo run --manifest-path code/Cargo.toml -p pages"),
+            "{name}"
+        );
+    }
+    let alone = crates_of(&["-p", "pages"]);
+    let different = &crates_of(&front::programs::tool_arguments("pages")) - &alone;
+    assert!(different.is_empty(), "add these features to tools/pages/Cargo.toml: {different:#?}");
+}
+
+#[test]
+fn a_new_project_needs_nothing_for_grading_a_class() {
+    let mut cargo = Project::find().unwrap().cargo("build");
+    cargo.args(front::programs::arguments_for("new", &[])).arg("--message-format=json");
+    let compiled = artifacts(&shell::output_of(&mut cargo).unwrap());
+    assert!(compiled.iter().all(|artifact| artifact["target"]["name"] != "zip"));
+}
+
+#[test]
 fn a_newcomer_s_commands_compile_nothing_of_the_server_or_of_the_maintainers() {
     let imports = imports();
     for program in ["paper", "checks"] {

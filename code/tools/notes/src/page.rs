@@ -28,11 +28,10 @@ impl Page {
     pub fn read(project: &Project, path: &Path) -> Result<Self> {
         let name = project.name_of(path);
         let text = shell::read_text(path).with_context(|| name.clone())?;
-        Ok(Self {
-            name,
-            path: path.to_path_buf(),
-            text: text.replace("\r\n", "\n").replace('\r', "\n"),
-        })
+        // Each build reads all pages, and looking is much quicker than replacing.
+        let has_returns = text.contains('\r');
+        let text = if has_returns { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
+        Ok(Self { name, path: path.to_path_buf(), text })
     }
 
     /// Reads the pages that SUMMARY.md lists, sorted by name. Other files are drafts, which are neither built nor checked.

@@ -34,6 +34,7 @@ use snippets::editable::guest::Guests;
 use snippets::run_buttons::Buttons;
 
 use crate::cache::kept;
+use crate::index::exercises::Placed;
 use crate::index::outline::Outline;
 use crate::index::public::site::Used;
 use crate::index::public::uses;
@@ -181,6 +182,14 @@ impl<'a> Steps<'a> {
             edited,
             is_complete,
         }
+    }
+
+    /// Runs the programs of the pages that are wanted on all cores, as far as that is safe.
+    pub(crate) fn run_ahead(&self, is_wanted: impl Fn(&str) -> bool) {
+        let wanted = Placed::all(self.outline).filter(|placed| is_wanted(&placed.page));
+        let runs: Vec<_> =
+            wanted.map(|placed| (format!("src/{}", placed.page), placed.run)).collect();
+        self.runs.run_ahead(&runs);
     }
 
     /// Prepares the page with this path below `src/`, and returns it as JSON with its warnings. Adds the

@@ -153,7 +153,7 @@ impl<'a> Inputs<'a> {
             Input::Listed(page) => Some(self.lists(page).to_string()),
             Input::Named(name) => Some(self.named(name).join("\n")),
             Input::Alias(alias) => Some(self.aliased(alias).unwrap_or_default().to_owned()),
-            Input::Environment => Some(crate::steps::runs::environment::hash()),
+            Input::Environment => Some(crate::steps::runs::environment::hash(self.project)),
             Input::Failure => None,
         };
         self.states.borrow_mut().entry(input.clone()).or_insert_with(read).clone()

@@ -124,6 +124,22 @@ pub struct Placed {
     exercise: Option<u32>,
 }
 
+impl Placed {
+    /// Returns all runs, in the order of the pages.
+    pub(crate) fn all(outline: &Outline<'_>) -> impl Iterator<Item = Self> {
+        let project = outline.cache().project();
+        outline.course.pages.iter().flat_map(move |page| {
+            let facts = outline.pages.get(page).into_iter();
+            facts.flat_map(|facts| &facts.mentions.runs).filter_map(move |mention| {
+                let Mention { file, line, words, exercise } = mention;
+                let run = Run::read(project, file, words).ok()?;
+                let place = Problem::at(file, *line, words);
+                Some(Self { page: page.clone(), place, run, exercise: *exercise })
+            })
+        })
+    }
+}
+
 /// A program that no page runs, and the line that would run it.
 pub struct Unrun {
     /// The page to which it belongs, below `src/`.
@@ -164,17 +180,7 @@ impl<'a> Exercises<'a> {
 
     /// Like [`Exercises::of`], but the files are shared out among the pages as if the outline lacked the `private` ones.
     fn with_private(outline: &'a Outline<'a>, private: &BTreeSet<String>) -> Self {
-        let project = outline.cache().project();
-        let mut runs = Vec::new();
-        for page in &outline.course.pages {
-            let mentions =
-                outline.pages.get(page).into_iter().flat_map(|facts| &facts.mentions.runs);
-            for Mention { file, line, words, exercise } in mentions {
-                let Ok(run) = Run::read(project, file, words) else { continue };
-                let place = Problem::at(file, *line, words);
-                runs.push(Placed { page: page.clone(), place, run, exercise: *exercise });
-            }
-        }
+        let runs = Placed::all(outline).collect();
         let (sources, folders) = (Sources::new(outline.cache()), Folders::read(outline, private));
         let mut exercises = Self { outline, sources, folders, runs };
         exercises.give_tests_to_their_code();

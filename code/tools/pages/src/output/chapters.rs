@@ -100,7 +100,6 @@ pub(crate) fn stand_ins(
     let mut remembered = own_crate.flatten().unwrap_or(0);
     let uncompiled = own_crate::uncompiled(project, &shown, crates)?;
     let (mut snippet_count, mut due_pages) = (0, 0);
-    let package = project.code().join("tools/pages");
     let stand_in = |(i, (page, whole)): (usize, (&Page, &Document))| {
         warn(&includes(page, whole).warnings);
         // mdBook shows nothing of a test that passes, so this cannot wait for the job.
@@ -127,7 +126,7 @@ pub(crate) fn stand_ins(
         let job = json!({
             "pages": names, "crates": crates, "edition": edition, "own": has_own_crate, "results": results,
         });
-        for_mdbook(all, crates) + &starter(&program, &package, &job.to_string())
+        for_mdbook(all, crates) + &starter(project, &program, &job.to_string())
     };
     let texts = pages.iter().zip(&whole).enumerate().map(stand_in).collect();
     if remembered > 0 {
@@ -139,7 +138,7 @@ pub(crate) fn stand_ins(
     let last = LastChapter {
         title: format!("In all: {} pages with {snippet_count} snippets", pages.len()),
         text: if due_pages > 0 {
-            starter(&program, &package, &job.to_string())
+            starter(project, &program, &job.to_string())
         } else {
             String::new()
         },
@@ -180,9 +179,10 @@ fn for_mdbook(mut snippets: Vec<Snippet>, crates: &[String]) -> String {
     text + &snippets.iter().filter_map(Snippet::block_of_tests).collect::<String>()
 }
 
-/// Returns a test that starts `program` as mdBook has started it, but with a job. `package` leads it to the notebook.
-fn starter(program: &Path, package: &Path, job: &str) -> String {
-    let (arguments, variables) = (Vec::from_iter(env::args().skip(1)), environment::hash());
+/// Returns a test that starts `program` as mdBook has started it, but with a job.
+fn starter(project: &Project, program: &Path, job: &str) -> String {
+    let package = project.code().join("tools/pages");
+    let (arguments, variables) = (Vec::from_iter(env::args().skip(1)), environment::hash(project));
     // rustdoc names a test after its heading. In an older edition, it compiles one program for a test instead of two.
     format!(
         "\n# all checks together\n```rust,edition2021\n\
@@ -254,14 +254,14 @@ impl Job {
         let recorded = if is_fresh_run() { Recorded::RunsAgain } else { Recorded::Counts };
         failures.extend(editable::test(project, &shown, &self.crates, &passes, recorded)?.problems);
         failures.extend(own_crate::uncompiled(project, &shown, &self.crates)?);
-        let suites = Suites::of(project)?;
-        let messages = |(page, whole): (&Page, &Document)| {
+        let of_runs = runs::check(project, &pages, &Suites::of(project)?, &passes);
+        let messages = |((page, whole), of_runs): ((&Page, &Document), snippets::Outcome)| {
             let mut mistakes = mistakes(project, page, whole);
-            mistakes.extend(runs::check(project, slice::from_ref(page), &suites, &passes).problems);
+            mistakes.extend(of_runs.problems);
             let failures = failures.iter().filter(|failure| failure.file == page.name);
             mistakes.iter().chain(failures).map(Problem::to_string).collect()
         };
-        Ok(names.iter().cloned().zip(pages.iter().zip(&whole).map(messages)).collect())
+        Ok(names.iter().cloned().zip(pages.iter().zip(&whole).zip(of_runs).map(messages)).collect())
     }
 }
 

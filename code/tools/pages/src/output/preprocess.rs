@@ -158,6 +158,7 @@ fn prepare(project: &Project, context: &Value) -> Result<String> {
 
     let (seed, playground) = (settings.seed.unwrap_or(1), settings.playground.as_deref());
     let steps = Steps::new(&outline, &zoo, &withheld, seed, playground);
+    steps.run_ahead(|page| is_wanted(page, keys));
     let (mut contents, mut rendered, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     let mut needed = Needed::default();
     each_chapter(&mut book["items"], &mut |chapter| {
@@ -268,7 +269,7 @@ fn report(
     let mut lines = Vec::from_iter(left_out::note(publication, &has_page, copies)?);
     for (page, _) in publication.private.iter().filter(|(_, why)| **why == Reason::HeldBack) {
         lines.push(format!(
-            "warning: src/{page} is listed, but held back until you import its folder again"
+            "warning: src/{page} is listed, but stays private until you import its folder again"
         ));
     }
     // These questions to git would slow down each save.

@@ -36,7 +36,7 @@ use crate::index::exercises::{Run, Sources, Suites, Target};
 use crate::index::originals;
 use crate::index::sources::{self, derive};
 use output::OwnFolders;
-use own::OwnRun;
+use own::{Ahead, OwnRun};
 use program::Drawn;
 use recorded::{Recordings, Unchanged};
 
@@ -56,11 +56,18 @@ pub(crate) struct Runs<'a> {
     cache: &'a Cache<'a>,
     recordings: Recordings<'a>,
     has_new_dates: OnceCell<()>,
+    ahead: Ahead,
 }
 
 impl<'a> Runs<'a> {
     pub(crate) fn new(cache: &'a Cache<'a>) -> Self {
-        Self { cache, recordings: Recordings::new(cache.project()), has_new_dates: OnceCell::new() }
+        let recordings = Recordings::new(cache.project());
+        Self { cache, recordings, has_new_dates: OnceCell::new(), ahead: Ahead::default() }
+    }
+
+    /// Does on all cores what it can of these runs, each of which comes with the name of its page.
+    pub(super) fn run_ahead(&self, runs: &[(String, Run)]) {
+        self.ahead.run(self.cache, runs);
     }
 
     /// Replaces each `{{#run}}` of a page by its picture, or by the reason why that cannot be drawn.
@@ -84,7 +91,7 @@ impl<'a> Runs<'a> {
             cache.depend_on(input.map(|file| project.name_of(file)).as_slice());
             program::draw(project, id, run, input)
         };
-        replaced(cache, page, |id, run, input| {
+        replaced(cache, &self.ahead, page, |id, run, input| {
             cache.get(id, &[page.name(), run], || draw(id, run, input))
         })
     }
@@ -105,29 +112,37 @@ pub fn mistyped(project: &Project, page: &Document) -> Vec<Problem> {
 }
 
 /// Checks that the runs on these pages can be drawn and that their `suites` pass, unless they have done so before.
-pub fn check(project: &Project, pages: &[Page], suites: &Suites, passes: &Passes) -> Outcome {
+/// Returns an outcome for each page.
+pub fn check(project: &Project, pages: &[Page], suites: &Suites, passes: &Passes) -> Vec<Outcome> {
     let cache = Cache::none(project);
     let runs = Runs::new(&cache);
-    let mut outcome = Outcome::default();
-    for page in pages {
-        let Some(key) = key(project, page, suites, passes) else { continue };
-        if let Some(count) = key.remembered() {
-            outcome.remembered += count;
-            continue;
+    let keys: Vec<_> = pages.iter().map(|page| key(project, page, suites, passes)).collect();
+    let is_due = |key: &Option<Key>| key.as_ref().is_some_and(|key| key.remembered().is_none());
+    let mut due = Vec::new();
+    for (page, _) in pages.iter().zip(&keys).filter(|(_, key)| is_due(key)) {
+        let shown = page.shown(project);
+        let read =
+            |directive| Some((page.name.clone(), Run::of(project, &shown, &directive).ok()?));
+        due.extend(shown.directives("run").into_iter().filter_map(read));
+    }
+    runs.run_ahead(&due);
+    let outcome_of = |(page, key): (&Page, Option<Key>)| {
+        let Some(key) = key else { return Outcome::default() };
+        if let Some(remembered) = key.remembered() {
+            return Outcome { remembered, ..Outcome::default() };
         }
         let suites = suites.on(page.below_src());
         let page = super::with_seed(&page.shown(project), 1);
         let mut problems = runs.edits(&page).problems(&page);
         for run in suites {
-            let failure = own_html(&cache, page.name(), run).err();
+            let failure = own_html(&cache, &runs.ahead, page.name(), run).err();
             problems.extend(failure.map(|error| page.problem(0, &public(project, &error))));
         }
         let passed = (page.directives("run").len() + suites.len()).saturating_sub(problems.len());
         passes.note(problems.is_empty().then_some((key, passed)));
-        outcome.passed += passed;
-        outcome.problems.extend(problems);
-    }
-    outcome
+        Outcome { passed, problems, ..Outcome::default() }
+    };
+    pages.iter().zip(keys).map(outcome_of).collect()
 }
 
 /// Returns the key under which a pass of all runs and suites of a page is remembered, if the page has any.
@@ -177,6 +192,7 @@ pub(crate) fn key(project: &Project, page: &Page, suites: &Suites, passes: &Pass
 /// Like [`Runs::edits`], with the function that draws a picture from its id, the words of its directive and its input.
 fn replaced(
     cache: &Cache<'_>,
+    ahead: &Ahead,
     page: &Document,
     mut draw: impl FnMut(&str, &str, Option<&Path>) -> Result<Drawn>,
 ) -> Edits {
@@ -185,7 +201,9 @@ fn replaced(
         let run = Run::of(cache.project(), page, &directive);
         let Directive { bytes, words } = directive;
         let html = match &run {
-            Ok(run @ Run { target: Target::Program(..), .. }) => own_html(cache, page.name(), run),
+            Ok(run @ Run { target: Target::Program(..), .. }) => {
+                own_html(cache, ahead, page.name(), run)
+            }
             Ok(Run { target: Target::Named(named), input, .. }) => {
                 let id = id_of(page.below_src(), &words.unwrap_or_default(), &mut ids);
                 draw(&id, named, input.as_deref()).map(|drawn| picture(&id, named, &drawn))
@@ -210,9 +228,11 @@ fn replaced(
 }
 
 /// Returns the HTML of a run that names its program by a path, on the page with this name.
-fn own_html(cache: &Cache<'_>, page: &str, run: &Run) -> Result<String> {
+fn own_html(cache: &Cache<'_>, ahead: &Ahead, page: &str, run: &Run) -> Result<String> {
+    // `LastRun` decides whether the program runs again, because only it knows which files the program writes itself.
+    cache.keep_nothing();
     let own = OwnRun::of(page, run).context("name a program by its path")?;
-    own.html(cache, &Sources::new(cache).of_run(run))
+    ahead.take(&own).unwrap_or_else(|| own.html(cache, &Sources::new(cache).of_run(run)))
 }
 
 /// Returns the text of an error without the folders of the owner's computer.
@@ -275,8 +295,10 @@ mod tests {
             }
         };
         let page = fixture.pages()[0].with_includes(fixture.project());
-        let (edits, mut html) =
-            (replaced(&Cache::none(fixture.project()), &page, draw), String::new());
+        let (edits, mut html) = (
+            replaced(&Cache::none(fixture.project()), &Ahead::default(), &page, draw),
+            String::new(),
+        );
         pulldown_cmark::html::push_html(&mut html, parser(page.edited(&edits).text()));
         (html, edits.problems(&page))
     }

@@ -32,6 +32,8 @@ pub struct Needs {
     pub reads_input: bool,
     /// Whether its Rust calls `catch_unwind`.
     pub catches_panics: bool,
+    /// Whether it may open a file or a socket, or start a program, and so meet another program.
+    pub reaches_out: bool,
 }
 
 impl Needs {
@@ -204,6 +206,7 @@ impl<'a> Search<'a> {
             } else if is_rust(&file) {
                 self.read_rust(&file);
             } else if file.ends_with(MANIFEST) {
+                self.needs.reaches_out |= package::has_dependencies(&file);
                 self.add_code(package::shared_code(&file));
                 self.needs.data.extend(package::optional_files(&file));
             }
@@ -216,6 +219,7 @@ impl<'a> Search<'a> {
         let source = package::Source::of(&text_of(file));
         self.needs.reads_input |= source.reads_input;
         self.needs.catches_panics |= source.catches_panics;
+        self.needs.reaches_out |= source.reaches_out;
         self.add_code(source.compiled_with(file));
         source.strings.iter().for_each(|string| self.follow_string(self.folder, string));
     }
@@ -223,6 +227,7 @@ impl<'a> Search<'a> {
     fn read_python(&mut self, file: &Path, arguments: &[String]) {
         let source = self.sources.python(file);
         self.needs.reads_input |= source.reads_input;
+        self.needs.reaches_out |= source.reaches_out || source.imports_by_name;
         self.needs
             .data
             .extend(Some(file.with_file_name("requirements.txt")).filter(|list| list.is_file()));
@@ -265,6 +270,7 @@ impl<'a> Search<'a> {
                     .modules
                     .extend((!import.is_indented && !top.is_empty()).then(|| top.into()));
             }
+            self.needs.reaches_out |= files.is_empty() && !import.only_computes();
             self.add_code(files);
         }
     }

@@ -12,6 +12,8 @@ use crate::index::exercises::folders::files_below;
 
 /// The files by which rustup chooses a toolchain.
 const TOOLCHAIN_FILES: [&str; 2] = ["rust-toolchain", "rust-toolchain.toml"];
+/// The names without which Rust opens no file and no socket, and starts no program.
+const REACHING_OUT: [&str; 4] = ["fs", "net", "Command", "extern"];
 
 /// A file of Rust.
 #[derive(Default)]
@@ -24,6 +26,7 @@ pub(super) struct Source {
     pub(super) has_main: bool,
     pub(super) reads_input: bool,
     pub(super) catches_panics: bool,
+    pub(super) reaches_out: bool,
 }
 
 impl Source {
@@ -35,6 +38,7 @@ impl Source {
             source.has_main |= token.is("main") && before(1) == "fn";
             source.reads_input |= token.is("stdin") && before(1) != ".";
             source.catches_panics |= token.is("catch_unwind");
+            source.reaches_out |= REACHING_OUT.iter().any(|name| token.is(name));
             source.modules.extend((token.is(";") && before(2) == "mod").then(|| before(1).into()));
             let Some(string) = token.text.split('"').nth(1).filter(|_| token.kind == Kind::Literal)
             else {
@@ -91,6 +95,13 @@ pub(super) fn tested_code(package: &Path) -> Vec<PathBuf> {
 pub(super) fn is_virtual(manifest: &Path) -> bool {
     let manifest = read_manifest(manifest);
     manifest.contains_key("workspace") && !manifest.contains_key("package")
+}
+
+/// Returns whether a manifest names other packages, for all platforms or for some.
+pub(super) fn has_dependencies(manifest: &Path) -> bool {
+    let manifest = read_manifest(manifest);
+    let tables = ["dependencies", "target"].iter().filter_map(|key| manifest.get(*key)?.as_table());
+    tables.flatten().next().is_some()
 }
 
 /// Returns whether a package has a library and no program.

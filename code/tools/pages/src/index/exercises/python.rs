@@ -12,6 +12,12 @@ use tokens::{Statement, Token, statements};
 const DEFINING: [&str; 6] = ["import", "from", "def", "class", "async", "pass"];
 /// The functions that import a module whose name is a string.
 const IMPORTING: [&str; 3] = ["import_module", "__import__", "run_module"];
+/// The built-in functions by which a program can open a file without any import.
+const OPENING: [&str; 3] = ["open", "eval", "exec"];
+/// Common modules of the standard library that open no file and no socket.
+const COMPUTING: &str = "__future__ abc argparse bisect collections copy dataclasses datetime decimal \
+    enum fractions functools hashlib heapq itertools json math operator pprint queue random re \
+    statistics string struct sys textwrap threading time typing uuid";
 
 /// A file of Python.
 #[derive(Debug, Default)]
@@ -30,6 +36,8 @@ pub(super) struct Source {
     /// Whether it has an `if __name__ == "__main__"`.
     pub(super) has_guard: bool,
     pub(super) reads_input: bool,
+    /// Whether it may open a file by a built-in function.
+    pub(super) reaches_out: bool,
     /// Whether the name of one of its functions or methods begins with `test`.
     defines_tests: bool,
 }
@@ -54,6 +62,7 @@ kept!(Source {
     acts,
     has_guard,
     reads_input,
+    reaches_out,
     defines_tests
 });
 kept!(Import { level, name, is_indented });
@@ -73,6 +82,7 @@ impl Source {
             source.imports_by_name |= IMPORTING.iter().any(|name| has(&[Token::Word(name)]));
             source.has_guard |= has(&[Token::Word("__name__")]) && has(&[Token::Text("__main__")]);
             source.reads_input |= has_in_sys("stdin") || calls_input(tokens);
+            source.reaches_out |= OPENING.iter().any(|name| has(&[Token::Word(name)]));
             source.acts |= !statement.is_indented && !only_defines(tokens);
             source.defines_tests |= tokens.windows(2).any(
                 |pair| matches!(pair, [Token::Word("def"), Token::Word(name)] if name.starts_with("test")),
@@ -146,6 +156,12 @@ fn imports_in(statement: &Statement<'_>) -> Vec<Import> {
 }
 
 impl Import {
+    /// Returns whether it names a module that is known to open no file and no socket.
+    pub(super) fn only_computes(&self) -> bool {
+        let top = self.name.split('.').next();
+        COMPUTING.split(' ').any(|module| Some(module) == top)
+    }
+
     /// Returns the files that it loads, given the `file` that has it and the folders of `sys.path`.
     pub(super) fn files(&self, file: &Path, path: &[PathBuf]) -> Vec<PathBuf> {
         if self.level > 0 {

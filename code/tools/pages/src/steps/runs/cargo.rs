@@ -17,17 +17,20 @@ use crate::index::exercises::toolchain_file;
 const LINES: usize = 40;
 /// The folder in which the owner's packages are built, below that of all build results.
 const FOLDER: &str = "packages";
+const MANIFEST: &str = "Cargo.toml";
 
-/// Compiles the program of an owner's package that begins at `main`. If that is the manifest, it is the one of `cargo run`.
-pub(super) fn in_package(project: &Project, package: &Path, main: &Path) -> Result<PathBuf> {
-    let package = Package::read(project, package)?;
-    let (option, name) = target_of(&package.workspace, &package.manifest(), main)?;
-    let mut build = package.cargo("build");
-    build.args([option, name]);
+/// Compiles the program of a graded project in the project's own build folder, where the builder's
+/// `cargo test` finds the simulator and the grader compiled.
+pub(super) fn of_graded(folder: &Path, main: &Path) -> Result<PathBuf> {
+    let workspace = workspace_of(folder)?;
+    let (option, name) = target_of(&workspace, &folder.join(MANIFEST), main)?;
+    let mut build = cargo_in(folder, "build");
+    templates::compile_in_own_target(build.args([option, name]), folder);
     compile(build, name)
 }
 
-/// Compiles the same program, and returns the `cargo run` that starts it. Further arguments go to the program.
+/// Compiles the program of an owner's package that begins at `main`, and returns the `cargo run` that starts it.
+/// If `main` is the manifest, it is the package's default program. Further arguments go to the program.
 pub(super) fn run_of(project: &Project, package: &Path, main: &Path) -> Result<Command> {
     let package = Package::read(project, package)?;
     let (option, name) = target_of(&package.workspace, &package.manifest(), main)?;
@@ -63,21 +66,11 @@ struct Package<'a> {
 
 impl<'a> Package<'a> {
     fn read(project: &'a Project, folder: &'a Path) -> Result<Self> {
-        let mut metadata = cargo_in(folder, "metadata");
-        let described =
-            metadata.args(["--no-deps", "--format-version=1", "--color=never"]).output();
-        let described = described.context("cannot start cargo")?;
-        let complaint = String::from_utf8_lossy(&described.stderr);
-        ensure!(
-            described.status.success(),
-            "Cargo cannot read the package:\n{}",
-            beginning(complaint.lines())
-        );
-        Ok(Self { project, folder, workspace: serde_json::from_slice(&described.stdout)? })
+        Ok(Self { project, folder, workspace: workspace_of(folder)? })
     }
 
     fn manifest(&self) -> PathBuf {
-        self.folder.join("Cargo.toml")
+        self.folder.join(MANIFEST)
     }
 
     /// Returns a command that builds outside the pages.
@@ -100,6 +93,20 @@ impl<'a> Package<'a> {
         };
         all.join(cache::hash(&[&name]))
     }
+}
+
+/// Returns the answer of `cargo metadata` in the folder of a package.
+fn workspace_of(folder: &Path) -> Result<Value> {
+    let mut metadata = cargo_in(folder, "metadata");
+    let described = metadata.args(["--no-deps", "--format-version=1", "--color=never"]).output();
+    let described = described.context("cannot start cargo")?;
+    let complaint = String::from_utf8_lossy(&described.stderr);
+    ensure!(
+        described.status.success(),
+        "Cargo cannot read the package:\n{}",
+        beginning(complaint.lines())
+    );
+    Ok(serde_json::from_slice(&described.stdout)?)
 }
 
 fn cargo_in(package: &Path, subcommand: &str) -> Command {

@@ -6,6 +6,8 @@ use std::env;
 use std::ffi::{OsStr, OsString};
 use std::process::Command;
 
+use front::project::Project;
+
 /// Variables that say only how the build was started. They differ between commands, so programs do
 /// not get them.
 const OF_THE_BUILD: [&str; 9] = [
@@ -31,8 +33,15 @@ fn is_hidden(name: &OsStr) -> bool {
 }
 
 /// Returns a hash of the variables that a program inherits.
-pub(crate) fn hash() -> String {
-    let seen: BTreeMap<OsString, _> = env::vars_os().filter(|(name, _)| !is_hidden(name)).collect();
+pub(crate) fn hash(project: &Project) -> String {
+    // `cargo run` puts build folders on the path for libraries, and these differ between commands.
+    let target = project.target();
+    let without_builds = |value: OsString| -> Vec<_> {
+        env::split_paths(&value).filter(|entry| !entry.starts_with(&target)).collect()
+    };
+    let inherited = env::vars_os().filter(|(name, _)| !is_hidden(name));
+    let seen: BTreeMap<_, _> =
+        inherited.map(|(name, value)| (name, without_builds(value))).collect();
     env::var(HANDED_ON).unwrap_or_else(|_| ::cache::hash(&seen))
 }
 

@@ -17,7 +17,7 @@ pub(super) fn output(project: &Project, program: &Program, scratch: &Path) -> Ou
     let name = project.name_of(program.folder());
     eprintln!("Grading {name} …");
     match progress(project, program, scratch) {
-        Ok(text) => Output { has_passed: true, text },
+        Ok(text) => Output::of_text(&text, project, program.folder()),
         Err(error) => {
             // The reason may quote a hidden solution, so the page does not get it.
             eprintln!("warning: {name} cannot be graded, so its page shows no grade: {error:#}");
@@ -29,9 +29,7 @@ pub(super) fn output(project: &Project, program: &Program, scratch: &Path) -> Ou
 /// Returns the HTML of a grade in one line.
 pub(super) fn html(grade: &Output) -> String {
     if grade.has_passed {
-        grade.below(
-            "The grade of the current code. <code>cargo book grade</code> says why a step fails.",
-        )
+        grade.below("The grade of the current code:")
     } else {
         "<p class=\"quiet-note\">This project could not be graded. <code>cargo book grade</code> says why.</p>".into()
     }
@@ -46,8 +44,8 @@ fn progress(project: &Project, program: &Program, scratch: &Path) -> Result<Stri
             python
         }
         Program::Cargo { package, main } => {
-            let mut compiled = Command::new(cargo::in_package(project, package, main)?);
-            // Given the project's folder, the grader would compile it again, among the pages.
+            let mut compiled = Command::new(cargo::of_graded(package, main)?);
+            // The grader's files belong to the builder's own last `cargo test`.
             compiled.arg("--grade").env("CARGO_MANIFEST_DIR", scratch);
             compiled
         }

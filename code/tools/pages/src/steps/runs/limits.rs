@@ -5,11 +5,17 @@ use std::process::Command;
 use std::{env, fs};
 
 use anyhow::{Context as _, Result};
+use front::project::Project;
 use snippets::deadline::{self, Ended};
+
+use crate::cache;
 
 /// The module that notes uncaught exceptions, and the variable that tells it where.
 const HOOKS: &str = include_str!("sitecustomize.py");
 const UNCAUGHT: &str = "NOTEBOOK_UNCAUGHT";
+
+/// The variable that keeps Python from writing compiled modules.
+pub(super) const NO_BYTECODE: &str = "PYTHONDONTWRITEBYTECODE";
 
 /// The end of the hint that Rust prints after the first panic of a process.
 const AFTER_A_PANIC: &str = "environment variable to display a backtrace";
@@ -23,6 +29,7 @@ pub(super) struct Finished {
 
 /// The circumstances of a run.
 pub(super) struct Setting<'a> {
+    pub(super) project: &'a Project,
     /// The file that is its standard input.
     pub(super) input: Option<&'a Path>,
     /// A folder that no other run uses meanwhile.
@@ -32,11 +39,11 @@ pub(super) struct Setting<'a> {
 }
 
 pub(super) fn run(command: &mut Command, setting: &Setting<'_>) -> Result<Finished> {
-    let Setting { input, scratch, catches_panics } = *setting;
-    let hooks = scratch.join("hooks");
+    let Setting { project, input, scratch, catches_panics } = *setting;
+    let hooks = project.target().join(cache::FOLDER).join("hooks");
     let record = scratch.join("uncaught.txt");
-    fs::create_dir_all(&hooks)
-        .and_then(|()| fs::write(hooks.join("sitecustomize.py"), HOOKS))
+    shell::update(&hooks.join("sitecustomize.py"), HOOKS)
+        .and_then(|()| fs::create_dir_all(scratch))
         .and_then(|()| fs::write(&record, ""))
         .with_context(|| scratch.display().to_string())?;
     super::environment::hide_others(command);
@@ -46,8 +53,10 @@ pub(super) fn run(command: &mut Command, setting: &Setting<'_>) -> Result<Finish
     command.env("PYTHONPATH", env::join_paths(path)?).env(UNCAUGHT, &record);
     // Unbuffered, so that a traceback follows the lines that were printed before it.
     command.envs([("PYTHONUNBUFFERED", "1"), ("PYTHONUTF8", "1"), ("PYTHONIOENCODING", "utf-8")]);
-    // Nobody would close the window of a plot, and no `__pycache__` belongs among the pages.
-    command.envs([("NO_COLOR", "1"), ("MPLBACKEND", "Agg"), ("PYTHONDONTWRITEBYTECODE", "1")]);
+    // Nobody would close the window of a plot.
+    command.envs([("NO_COLOR", "1"), ("MPLBACKEND", "Agg")]);
+    // Compiling the hooks takes a third of a short run. They forbid all further compiled modules.
+    command.env_remove(NO_BYTECODE);
     let ended = deadline::whole_output_in_time(command, input, scratch)?;
     let exception = shell::read_text(&record)?.lines().next().map(str::to_owned);
     let uncaught = exception.or_else(|| panic_in(&ended.said, catches_panics));

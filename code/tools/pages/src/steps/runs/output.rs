@@ -53,6 +53,13 @@ impl Output {
         Self { has_passed, text: text.join("\n") }
     }
 
+    /// Returns a short text about a program in this folder, without the owner's folders.
+    pub(super) fn of_text(text: &str, project: &Project, folder: &Path) -> Self {
+        let own_folders = OwnFolders::of(project, folder);
+        let lines: Vec<_> = text.lines().map(|line| as_in_a_terminal(line, &own_folders)).collect();
+        Self { has_passed: true, text: lines.join("\n") }
+    }
+
     /// Returns the HTML in one line, below the `command` that prints it. The error is the failure of the program `name`.
     pub(super) fn html(&self, name: &str, command: &str) -> Result<String> {
         ensure!(self.has_passed, "{name} fails: {}", self.text);

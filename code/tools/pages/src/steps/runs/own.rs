@@ -2,6 +2,7 @@
 //! The same goes for its tests (`suite.rs`) and its grade (`grade.rs`).
 
 mod last_run;
+mod side_by_side;
 #[cfg(test)]
 mod tests;
 
@@ -23,6 +24,7 @@ use crate::cache::{self, Cache};
 use crate::index::exercises::{Needs, Program, Run, Target, Task};
 use crate::paths::with_slashes;
 use last_run::{Inputs, LastRun};
+pub(super) use side_by_side::Ahead;
 
 /// Stands for the results of a package that has no tests, or whose tests have a harness of their own.
 const NO_TEST_LISTED: &str =
@@ -52,14 +54,19 @@ pub fn command(project: &Project, program: &Program, task: Task) -> Result<Comma
         }
         Program::Python(file) => {
             let mut python = Command::new(&Python::find().map_err(Error::msg)?.program);
-            // Without `-B`, Python would write a folder `__pycache__` among the pages.
-            python.arg("-B").arg(file);
+            // Otherwise Python would write a folder `__pycache__` among the pages.
+            python.env(limits::NO_BYTECODE, "1").arg(file);
             python
         }
         Program::Cargo { package, main } => cargo::run_of(project, package, main)?,
     };
     command.current_dir(program.folder());
     Ok(command)
+}
+
+/// Returns whether the last output of a program may be shown again while its files stay the same.
+fn may_be_kept(cache: &Cache<'_>) -> bool {
+    cache.keeps_results() && !cache.reruns_programs
 }
 
 impl<'a> OwnRun<'a> {
@@ -71,15 +78,18 @@ impl<'a> OwnRun<'a> {
 
     /// Returns the HTML of the output, in one line. The error has the traceback.
     pub(super) fn html(&self, cache: &Cache<'_>, needs: &Needs) -> Result<String> {
-        // `LastRun` decides whether the program runs again, because only it knows which files the program writes itself.
-        cache.keep_nothing();
-        let name = cache.project().name_of(self.program.path());
+        self.html_in(cache.project(), may_be_kept(cache), needs)
+    }
+
+    /// Does the same without a cache, which threads cannot share.
+    fn html_in(&self, project: &Project, may_be_kept: bool, needs: &Needs) -> Result<String> {
+        let name = project.name_of(self.program.path());
         if self.task == Task::Grade
-            && let Some(advice) = self.program.absolute_path_advice(cache.project())
+            && let Some(advice) = self.program.absolute_path_advice(project)
         {
             bail!(advice);
         }
-        let output = self.output(cache, needs).context(name.clone())?;
+        let output = self.output(project, may_be_kept, needs).context(name.clone())?;
         match self.task {
             Task::Run => output.html(&name, &self.as_typed()?),
             Task::Grade => Ok(grade::html(&output)),
@@ -96,14 +106,14 @@ impl<'a> OwnRun<'a> {
 
     /// Returns all that the run depends on, for the key of a remembered pass.
     pub(super) fn identity(&self, project: &Project, needs: &Needs) -> String {
-        format!("{self:?} {} {:?}", self.surroundings(), Inputs::read(project, self, needs))
+        format!("{self:?} {} {:?}", self.surroundings(project), Inputs::read(project, self, needs))
     }
 
     /// Describes what the program sees besides its files.
-    fn surroundings(&self) -> String {
+    fn surroundings(&self, project: &Project) -> String {
         let interpreter = matches!(self.program, Program::Python(_)).then(Python::find);
         // A grade takes long, and a grader's nodes must not depend on the environment.
-        let variables = (self.task != Task::Grade).then(environment::hash);
+        let variables = (self.task != Task::Grade).then(|| environment::hash(project));
         format!("{interpreter:?} {variables:?}")
     }
 
@@ -134,8 +144,7 @@ impl<'a> OwnRun<'a> {
     }
 
     /// Runs the program, unless the cache has its output.
-    fn output(&self, cache: &Cache<'_>, needs: &Needs) -> Result<Output> {
-        let project = cache.project();
+    fn output(&self, project: &Project, may_be_kept: bool, needs: &Needs) -> Result<Output> {
         let limit = deadline::limit()?;
         let name = cache::hash(&[&self.program.file().to_string_lossy()]);
         let scratch = project.target().join(cache::FOLDER).join("programs").join(name);
@@ -144,22 +153,22 @@ impl<'a> OwnRun<'a> {
             .and_then(|()| fs::File::create(scratch.join("lock")))
             .and_then(|file| file.lock().map(|()| file))
             .with_context(|| scratch.display().to_string())?;
-        let (store, name) = (Store(scratch.clone()), format!("{self:?} {limit:?}"));
-        let surroundings = self.surroundings();
         // A grade takes long and fails no test, so builds and tests share it.
-        let is_kept = cache.keeps_results() && !cache.reruns_programs || self.task == Task::Grade;
-        let last = is_kept.then(|| store.load::<LastRun>(&name, &surroundings)).flatten();
+        if !may_be_kept && self.task != Task::Grade {
+            return Ok(self.run(project, needs, &scratch)?.0);
+        }
+        let (store, name) = (Store(scratch.clone()), format!("{self:?} {limit:?}"));
+        let surroundings = self.surroundings(project);
+        let last = store.load::<LastRun>(&name, &surroundings);
         let mut before = Inputs::read(project, self, needs);
         if let Some(output) = last.as_ref().and_then(|last| last.output_for(&before)) {
             return Ok(output);
         }
         let (output, was_stopped) = self.run(project, needs, &scratch)?;
-        if is_kept {
-            let after = Inputs::read(project, self, needs);
-            before.take_lock_files(&after);
-            let run = LastRun::new(last.as_ref(), [before, after], &output, was_stopped);
-            store.save(&name, &surroundings, &run);
-        }
+        let after = Inputs::read(project, self, needs);
+        before.take_lock_files(&after);
+        let run = LastRun::new(last.as_ref(), [before, after], &output, was_stopped);
+        store.save(&name, &surroundings, &run);
         Ok(output)
     }
 
@@ -169,7 +178,8 @@ impl<'a> OwnRun<'a> {
             return Ok((grade::output(project, self.program, scratch), false));
         }
         let mut command = command(project, self.program, self.task)?;
-        let setting = Setting { input: self.input, scratch, catches_panics: needs.catches_panics };
+        let catches_panics = needs.catches_panics;
+        let setting = Setting { project, input: self.input, scratch, catches_panics };
         let finished = limits::run(command.args(self.arguments), &setting)?;
         let was_stopped = finished.ended.was_stopped;
         let output = match self.task {

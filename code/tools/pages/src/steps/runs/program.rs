@@ -32,7 +32,8 @@ pub(super) fn draw(project: &Project, id: &str, run: &str, input: Option<&Path>)
     let source = examples::named_in(project, run).and_then(|(_, file)| shell::read_text(file).ok());
     let catches_panics =
         source.is_some_and(|code| tokens::without_comments(&code).contains(" catch_unwind"));
-    let finished = limits::run(&mut program, &Setting { input, scratch: &scratch, catches_panics });
+    let finished =
+        limits::run(&mut program, &Setting { project, input, scratch: &scratch, catches_panics });
     let figure: Value =
         serde_json::from_slice(&fs::read(figure).unwrap_or_default()).unwrap_or_default();
     // A leftover folder does no harm.

@@ -19,6 +19,7 @@ use notes::problem::Problem;
 use serde_json::{Map, Value, json};
 use snippets::bundle::tokens::without_comments;
 
+use super::own::Ahead;
 use super::program::{self, Drawn};
 use crate::cache::Cache;
 use crate::index::originals;
@@ -133,7 +134,9 @@ pub fn bless(project: &Project, pages: &[Page], all: bool) -> Result<bool> {
         };
         let page = visible(&page.document());
         if let Some(problem) =
-            super::replaced(&Cache::none(project), &page, record).problems(&page).first()
+            super::replaced(&Cache::none(project), &Ahead::default(), &page, record)
+                .problems(&page)
+                .first()
         {
             bail!("{problem}");
         }
@@ -154,7 +157,10 @@ pub fn check(project: &Project, pages: &[Page]) -> (usize, Vec<Problem>) {
             recordings.find(id, run, Unchanged::All).inspect(|_| passed += 1).context(stale)
         };
         let page = visible(&page.document());
-        problems.extend(super::replaced(&Cache::none(project), &page, look_up).problems(&page));
+        problems.extend(
+            super::replaced(&Cache::none(project), &Ahead::default(), &page, look_up)
+                .problems(&page),
+        );
     }
     (passed, problems)
 }

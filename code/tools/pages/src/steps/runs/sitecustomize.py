@@ -20,6 +20,10 @@ if TYPE_CHECKING:
     from importlib.machinery import ModuleSpec
     from typing import Any
 
+# No `__pycache__` belongs among the pages. Python has kept this module's by now.
+sys.dont_write_bytecode = True
+os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
+
 # Both are bound now, because a task that is never awaited fails only while the interpreter shuts down.
 RECORD = os.open(os.environ.get("NOTEBOOK_UNCAUGHT", os.devnull), os.O_WRONLY | os.O_APPEND | os.O_CREAT)
 write = os.write

@@ -348,6 +348,7 @@ fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change
     exercise.write("ex/README.md", "{{#run .}}\n");
     let shown = exercise.built(".");
     assert!(shown.contains("steps passed") && shown.contains('✗'), "{shown}");
+    assert!(shown.contains("never deliver") && !shown.contains("--hint"), "{shown}");
     // Without the grader, only a kept grade can be shown.
     fs::remove_file(project.code().join("python/submission.py")).unwrap();
     exercise.write("ex/notes.txt", "Nearly there.");
@@ -355,4 +356,37 @@ fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change
     exercise.write("ex/main.py", "class Fifo(");
     assert!(exercise.built(".").contains("could not be graded"));
     assert_eq!(exercise.tested(), [""; 0]);
+}
+
+#[needs::tools(python)]
+#[test]
+fn only_programs_that_cannot_meet_each_other_run_ahead_of_their_pages() {
+    let programs = [
+        ("computes.py", "import heapq\nfrom helper import A\nprint(A)", true),
+        ("fails.py", "assert False", true),
+        ("listens.py", "def serve():\n    import socket", false),
+        ("imports.py", "import listens", false),
+        ("reads.py", "open('helper.py')", false),
+        ("plain/src/main.rs", "fn main() {}", true),
+        ("sends/src/main.rs", "use std::{io, net::UdpSocket};\nfn main() {}", false),
+        ("depends/src/main.rs", "fn main() {}", false),
+    ];
+    let exercise = Exercise::new("");
+    exercise.write("ex/helper.py", "A = 'computed'");
+    for (name, more) in [("plain", ""), ("sends", ""), ("depends", "tokio = '1'")] {
+        let manifest = format!("[package]\nname = '{name}'\n[workspace]\n[dependencies]\n{more}");
+        exercise.write(&format!("ex/{name}/Cargo.toml"), &manifest);
+    }
+    for (file, code, _) in programs {
+        exercise.write(&format!("ex/{file}"), code);
+    }
+    let project = exercise.0.project();
+    let runs =
+        programs.map(|(file, ..)| (PAGE.to_owned(), Run::read(project, PAGE, file).unwrap()));
+    let ahead = Ahead::default();
+    ahead.run(&Cache::none(project), &runs);
+    let done = runs.each_ref().map(|(page, run)| ahead.take(&OwnRun::of(page, run).unwrap()));
+    assert_eq!(done.each_ref().map(Option::is_some), programs.map(|(.., is_alone)| is_alone));
+    let [Some(Ok(computed)), Some(Err(_)), ..] = done else { panic!("{done:?}") };
+    assert!(computed.contains("computed") && !project.src().join("ex/__pycache__").exists());
 }
