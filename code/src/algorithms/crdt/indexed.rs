@@ -251,6 +251,10 @@ impl Indexed {
 
     /// Returns the children on that side of a character, in order.
     fn children(&self, id: Option<Id>, side: Side) -> BTreeSet<Id> {
+        // While someone types on, this spares the search in `hanging`.
+        if side == Side::Right && !self.has_right(id) {
+            return BTreeSet::new();
+        }
         let mut children = self.hanging.get(&(id, side)).cloned().unwrap_or_default();
         if side == Side::Right {
             children.extend(id.and_then(|id| self.follower(id)));
