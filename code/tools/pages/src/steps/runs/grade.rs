@@ -29,7 +29,7 @@ pub(super) fn output(project: &Project, program: &Program, scratch: &Path) -> Ou
 /// Returns the HTML of a grade in one line.
 pub(super) fn html(grade: &Output) -> String {
     if grade.has_passed {
-        grade.below("The grade of the current code:")
+        format!("<div class=\"grade\">{}</div>", grade.below("The grade of the current code:"))
     } else {
         "<p class=\"quiet-note\">This project could not be graded. <code>cargo book grade</code> says why.</p>".into()
     }

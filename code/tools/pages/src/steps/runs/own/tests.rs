@@ -240,7 +240,7 @@ impl Exercise {
         let project = self.0.project();
         let (suites, passes) = (Suites::of(project).unwrap(), snippets::passes::Passes::default());
         let outcome = super::super::check(project, &self.0.pages(), &suites, &passes);
-        outcome.problems.iter().map(ToString::to_string).collect()
+        outcome.iter().flat_map(|of_page| &of_page.problems).map(ToString::to_string).collect()
     }
 }
 
