@@ -91,11 +91,12 @@ pub(crate) fn strays(
         return Ok(Vec::new());
     }
     let outline = Outline::kept(project, true)?;
-    let Files { unused, only_for_private_text, .. } =
+    let Files { unused, private, only_for_private_text, .. } =
         Files::of(&outline, &mut Names::new(project.root()), &BTreeSet::new())?;
     let mut notes = Vec::new();
     let is_stray = |file: &String| !is_published(file) && is_new(&format!("src/{file}"));
-    let strays: Vec<_> = unused.into_iter().filter(is_stray).collect();
+    // Without a private page, git has no rules for the files that only a comment uses.
+    let strays: Vec<_> = unused.into_iter().chain(private).filter(is_stray).collect();
     if !strays.is_empty() {
         notes.push(format!(
             "note: `git add --all` would commit these files, although no public page uses them: {}. Private ones belong in src/{PRIVATE_FOLDER}.",

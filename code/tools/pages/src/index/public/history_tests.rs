@@ -362,3 +362,11 @@ fn the_table_of_exercises_survives_a_merge_and_a_rebase() {
         assert_eq!(Some(merged), exercise_index::wanted(notebook.project()).unwrap());
     }
 }
+
+#[needs::tools(git)]
+#[test]
+fn a_new_file_that_only_a_comment_uses_is_named() {
+    let notebook = Notebook::with(&[("src/a.md", "# A\n\n<!-- [Grades](grades.csv) -->\n")]);
+    notebook.write("src/grades.csv", "Ada,17");
+    assert!(notebook.build().unwrap().contains("grades.csv"));
+}

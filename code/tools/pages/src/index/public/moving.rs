@@ -64,7 +64,7 @@ pub fn move_files(project: &Project, named: &BTreeSet<String>) -> Result<Vec<Str
     let kept = marked::keep_from_git(project);
     report.extend(kept.unwrap_or_else(|error| vec![format!("warning: {error:#}")]));
     report.push(format!(
-        "Git ignores src/{PRIVATE_FOLDER}, so keep a backup of it. Earlier commits keep the text that they have."
+        "Git ignores src/{PRIVATE_FOLDER}, so keep a backup of it. Earlier commits keep the text that they have, and a push publishes them."
     ));
     Ok(report)
 }

@@ -94,7 +94,11 @@ pub(crate) fn copies(
     }
     for file in SCRIPTS.iter().flat_map(|folder| Inventory::of(&project.web(), folder).files) {
         let original = project.web().join(&file);
-        copies.insert(file, original);
+        if copies.insert(file.clone(), original).is_some() {
+            bail!(
+                "src/{file}: the site has a file of its own at this address: rename yours or its folder"
+            );
+        }
     }
     Ok(copies)
 }
@@ -130,4 +134,23 @@ fn files_named(project: &Project, name: &str) -> Result<Vec<String>> {
         }
     }
     Ok(files)
+}
+
+#[cfg(test)]
+mod tests {
+    use notes::fixture::Fixture;
+
+    use super::*;
+
+    #[test]
+    fn an_owner_s_file_is_not_replaced_by_one_of_the_notebook_s() {
+        let files = [("code/web/lab/run.js", ""), ("src/lab/run.js", ""), ("src/lab/mine.js", "")];
+        let fixture = Fixture::new(&files);
+        let with = |file: &str| {
+            let used = Used { linked: [file.into()].into(), ..Used::default() };
+            copies(fixture.project(), &used, &[], &Withheld::default())
+        };
+        assert!(with("src/lab/mine.js").unwrap().contains_key("lab/mine.js"));
+        assert!(with("src/lab/run.js").unwrap_err().to_string().starts_with("src/lab/run.js: "));
+    }
 }
