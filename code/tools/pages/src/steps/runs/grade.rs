@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Error, Result};
+use figures::drawing::escape;
 use front::project::Project;
 
 use super::cargo;
@@ -26,12 +27,15 @@ pub(super) fn output(project: &Project, program: &Program, scratch: &Path) -> Ou
     }
 }
 
-/// Returns the HTML of a grade in one line.
-pub(super) fn html(grade: &Output) -> String {
+/// Returns the HTML of a grade in one line. `folder` is that of its project, from the root.
+pub(super) fn html(grade: &Output, folder: &str) -> String {
     if grade.has_passed {
         format!("<div class=\"grade\">{}</div>", grade.below("The grade of the current code:"))
     } else {
-        "<p class=\"quiet-note\">This project could not be graded. <code>cargo book grade</code> says why.</p>".into()
+        let folder = escape(&shlex::try_quote(folder).unwrap_or_default());
+        format!(
+            "<p class=\"quiet-note\">This project could not be graded. <code>cargo book grade {folder}</code> says why.</p>"
+        )
     }
 }
 

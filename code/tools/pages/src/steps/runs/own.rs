@@ -92,7 +92,7 @@ impl<'a> OwnRun<'a> {
         let output = self.output(project, may_be_kept, needs).context(name.clone())?;
         match self.task {
             Task::Run => output.html(&name, &self.as_typed()?),
-            Task::Grade => Ok(grade::html(&output)),
+            Task::Grade => Ok(grade::html(&output, &project.name_of(self.program.folder()))),
             Task::Test => {
                 ensure!(output.has_passed, "{name} fails: {}", output.text);
                 let file = self.program.path().file_name().unwrap_or_default().to_string_lossy();

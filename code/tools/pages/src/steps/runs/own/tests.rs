@@ -354,7 +354,7 @@ fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change
     exercise.write("ex/notes.txt", "Nearly there.");
     assert_eq!(exercise.built("."), shown);
     exercise.write("ex/main.py", "class Fifo(");
-    assert!(exercise.built(".").contains("could not be graded"));
+    assert!(exercise.built(".").contains("could not be graded. <code>cargo book grade src/ex<"));
     assert_eq!(exercise.tested(), [""; 0]);
 }
 
