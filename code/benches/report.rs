@@ -140,7 +140,7 @@ impl Section {
         print!("{self}");
         let verdict = self.verdict();
         if std::env::args().any(|argument| argument == "--record") {
-            let path = shell::package_folder().join("results.json");
+            let path = shell::code_folder().join("benches/results.json");
             let mut report = Report::read(&path)?;
             report.0.insert(name.to_string(), self);
             report.write(&path)?;
