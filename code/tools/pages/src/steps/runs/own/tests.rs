@@ -348,7 +348,7 @@ fn an_unfinished_project_shows_its_grade_and_is_graded_again_only_after_a_change
     exercise.write("ex/README.md", "{{#run .}}\n");
     let shown = exercise.built(".");
     assert!(shown.contains("steps passed") && shown.contains('✗'), "{shown}");
-    assert!(shown.contains("never deliver") && !shown.contains("--hint"), "{shown}");
+    assert!(shown.contains("The broken guarantee") && !shown.contains("--hint"), "{shown}");
     // Without the grader, only a kept grade can be shown.
     fs::remove_file(project.code().join("python/submission.py")).unwrap();
     exercise.write("ex/notes.txt", "Nearly there.");
