@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use anyhow::{Error, Result};
 use loopback::{Answer, Guard, Refusal, answer, json_of, random_hex, refuse, secure, set, text};
+use oxhttp::model::header::{CONNECTION, HeaderValue};
 use oxhttp::model::{Body, Method, Request};
 use oxhttp::{ListeningServer, Server};
 
@@ -145,7 +146,13 @@ impl Notebook {
             }
             _ if !is_reading => Err(Refusal { status: 405, reason: "use GET" }),
             path => Ok(match path.strip_prefix("/notebook-version") {
-                Some(page) => text(200, self.version_after(page, request.uri().query())),
+                Some(page) => {
+                    let version = self.version_after(page, request.uri().query());
+                    // The reader may have left the page by now. If the server kept that connection
+                    // open for another request, it would print an error.
+                    request.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
+                    text(200, version)
+                }
                 None => python::pyodide_file(path).unwrap_or_else(|| self.file(path)),
             }),
         }
