@@ -24,8 +24,11 @@ export async function testServedRuns({ newPage, served, test }) {
         assert.match(await box.locator("figure.run").innerText(), /Marker/);
         await box.getByRole("button", { name: "One event forward" }).click();
         const crashes = box.getByLabel(/crashes/).first();
-        await crashes.selectOption("2");
+        // The step has an address too, so only another run in it shows that the change has arrived.
         await page.waitForURL(/#lab=run-/);
+        const [first] = page.url().split("&");
+        await crashes.selectOption("2");
+        await page.waitForURL((address) => address.href.split("&")[0] !== first, AT_LENGTH);
         await page.reload();
         await live(page);
         assert.equal(await crashes.inputValue(), "2");
