@@ -113,7 +113,8 @@ impl<N: Node> Host<N> {
 
     /// Returns the facts about the node if they have changed since the last call.
     ///
-    /// Facts are texts, which take long to make. So long ones are made only if the state has changed.
+    /// Facts are texts, which take long to make. So long ones are made only if the state has
+    /// changed.
     pub(crate) fn new_facts(&mut self) -> Option<Vec<Fact>> {
         let state = self.state.as_ref()?;
         if self.state_of_facts.as_ref() == Some(state) {

@@ -15,7 +15,8 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// The time for an editor to write a file that it has emptied.
 const SAVING: Duration = Duration::from_millis(25);
 
-/// A watch on the folders of a snapshot. A report only causes a scan, so a needless one does no harm.
+/// A watch on the folders of a snapshot. A report only causes a scan, so a needless one does no
+/// harm.
 pub(super) struct Changes {
     /// There is none if the reports cannot be relied on, as for a network drive, or for a drive of
     /// Windows under WSL. The files are then polled.

@@ -23,7 +23,8 @@ use super::library::CompileCrates;
 use super::runs::Runs;
 use super::{files, page, python};
 
-/// The time after which an open page is told that it has not changed. Its thread may belong to a page that is gone.
+/// The time after which an open page is told that it has not changed. Its thread may belong to a
+/// page that is gone.
 const LONGEST_WAIT: Duration = Duration::from_secs(60);
 
 /// Configuration of a server.
@@ -62,7 +63,8 @@ pub struct Notebook {
     start: String,
     /// The number of changes to files that every page uses.
     changes: AtomicU64,
-    /// The number of times that pages have been replaced, and the signal for those that wait for the next.
+    /// The number of times that pages have been replaced, and the signal for those that wait for
+    /// the next.
     replacements: Mutex<u64>,
     replaced: Condvar,
 }
@@ -241,8 +243,8 @@ impl Notebook {
         Some((status, file, content))
     }
 
-    /// Returns the version of the page that this path leads to. If the asker has `seen` that version,
-    /// it first waits for new pages, so that an open page need not keep asking.
+    /// Returns the version of the page that this path leads to. If the asker has `seen` that
+    /// version, it first waits for new pages, so that an open page need not keep asking.
     fn version_after(&self, path: &str, seen: Option<&str>) -> String {
         let current = || self.read(path).map_or_default(|(.., content)| self.version(&content));
         let replacements = || self.replacements.lock().unwrap_or_else(PoisonError::into_inner);

@@ -1,4 +1,5 @@
-//! The limits of a submission and of its compiler. The note on a stopped submission names its limit.
+//! The limits of a submission and of its compiler. The note on a stopped submission names its
+//! limit.
 
 use super::{disk, marks};
 use process::Usage;

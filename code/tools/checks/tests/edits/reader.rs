@@ -126,7 +126,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Follows the last step, stops the server, and returns the output. The site must have the reader's page.
+    /// Follows the last step, stops the server, and returns the output. The site must have the
+    /// reader's page.
     pub(crate) fn publish(mut self, step: &Step) -> String {
         self.follow(step);
         self.shown.iter().for_each(|text| self.expect_on_site(text));

@@ -229,7 +229,8 @@ fn replaced(
 
 /// Returns the HTML of a run that names its program by a path, on the page with this name.
 fn own_html(cache: &Cache<'_>, ahead: &Ahead, page: &str, run: &Run) -> Result<String> {
-    // `LastRun` decides whether the program runs again, because only it knows which files the program writes itself.
+    // `LastRun` decides whether the program runs again, because only it knows which files the
+    // program writes itself.
     cache.keep_nothing();
     let own = OwnRun::of(page, run).context("name a program by its path")?;
     ahead.take(&own).unwrap_or_else(|| own.html(cache, &Sources::new(cache).of_run(run)))

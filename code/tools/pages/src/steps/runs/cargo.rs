@@ -29,8 +29,9 @@ pub(super) fn of_graded(folder: &Path, main: &Path) -> Result<PathBuf> {
     compile(build, name)
 }
 
-/// Compiles the program of an owner's package that begins at `main`, and returns the `cargo run` that starts it.
-/// If `main` is the manifest, it is the package's default program. Further arguments go to the program.
+/// Compiles the program of an owner's package that begins at `main`, and returns the `cargo run`
+/// that starts it. If `main` is the manifest, it is the package's default program. Further
+/// arguments go to the program.
 pub(super) fn run_of(project: &Project, package: &Path, main: &Path) -> Result<Command> {
     let package = Package::read(project, package)?;
     let (option, name) = target_of(&package.workspace, &package.manifest(), main)?;
